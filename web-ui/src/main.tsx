@@ -14,7 +14,7 @@ import { SESSION_KEY } from "./session/session";
 const RETRIES_MAX = 2;
 const UNAUTHORIZED = 401;
 
-/** A session that has ended shows in the first answer, and then the page asks who one is. */
+/** An expired session shows up as a 401 in the next response, and the page then reloads the session. */
 function onError(error: Error): void {
   if (error instanceof Refused && error.problem.status === UNAUTHORIZED) void queries.invalidateQueries({ queryKey: SESSION_KEY });
 }
@@ -24,7 +24,7 @@ const queries: QueryClient = new QueryClient({
   mutationCache: new MutationCache({ onError }),
   defaultOptions: {
     queries: {
-      // A refused request is not repeated; one without an answer is.
+      // A rejected request is not retried, but one without a response is.
       retry: (failures, error) => failures < RETRIES_MAX && !isPermanent(problemFrom(error)),
       // A gateway on this machine is reachable while the browser is offline.
       networkMode: "always",

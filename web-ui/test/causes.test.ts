@@ -15,7 +15,7 @@ const event = (entry: number, number: number, kind: ClusterEvent["kind"] = "grou
   text: `${entry}.${number}`,
 });
 
-/** As the log tells them: a change, a gateway's end with what follows from it, a change. */
+/** In the order that the log reports them: a change, a gateway failure with its consequences, and another change. */
 const EVENTS = [event(9, 0), event(7, 3), event(7, 2), event(7, 1, "node"), event(7, 0), event(6, 0)];
 const told = (open: string[] = [], selected?: string) => linesOf(EVENTS, new Set(open), selected).map((line) => `${line.isBelow ? "  " : ""}${line.event.text}${line.more > 0 ? ` +${line.more}` : ""}`);
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { LiveConnection, type Listener, type SocketLike } from "../src/live/connection";
 
-/** The other end of a socket, and a clock that only tests move. */
+/** The server end of a socket, and a clock that only tests advance. */
 class Server {
   sockets: FakeSocket[] = [];
   nowMs = 1_000;

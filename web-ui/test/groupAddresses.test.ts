@@ -6,13 +6,13 @@ import { router } from "../src/app/router";
 import { pageName } from "../src/app/Shell";
 import { pathOf, seriesNames } from "../src/live/feeds";
 
-/** Kafka takes any text for a group's name. */
+/** Kafka accepts any text as a group name. */
 const GROUPS = ["team/app", "a;b", "a,b", "two words", "50%", "%2F", "what?", "a#b", "é€ 😀", "a+b", "a&b=c", "a\\b", "//x", "a:b", ".", "..", "~..", "...", "billing ", " billing", "billing ~", "tab\t"];
 
 describe("a group", () => {
   it.each(GROUPS)("has a page of its own, whatever it is called: %s", (group) => {
     const { href } = router.buildLocation({ to: "/groups/$group", params: { group } });
-    // As a browser reads an address, which is where dots would become folders.
+    // Parse the URL as a browser does, which resolves dots as relative segments.
     const { pathname } = new URL(href, "http://localhost:8080");
     const opened = createRouter({ ...router.options, history: createMemoryHistory({ initialEntries: [pathname] }) } as never);
     const page = opened.matchRoutes(opened.latestLocation).at(-1)!;

@@ -7,7 +7,7 @@ const ms = ({ timestamp }: StoredRecord) => Date.parse(timestamp);
 
 const GONE = 0;
 
-/** Partitions with a record for each of these times, but for those that are gone; asked as the API is. */
+/** A fake API over partitions that have a record for each of these times, except for deleted records. */
 function topicOf(times: number[][]) {
   const asked: { partitions: number[]; limit: number }[] = [];
   const starts = new Map(times.map((_, id) => [id, 0n]));

@@ -11,7 +11,7 @@ const reader: RecordReader = { key: ({ key }) => read(key, PLAIN.auto), value: (
 
 const record = (partition: number, offset: number, change: Record<string, unknown> = {}): StoredRecord => stored({ partition, offset, value: offset, ...change });
 
-/** A topic as the server pages it: partition by partition, and each time somebody looks there is one record more. */
+/** A fake topic, paged partition by partition as the server does, which grows by one record with each request. */
 function growing(lengths: number[], limit: number) {
   const asked: (number[] | undefined)[] = [];
   const ask = (from: string, partitions: number[] | undefined): Promise<RecordPage> => {
@@ -105,7 +105,7 @@ describe("a file", () => {
     const json = (bytes: string | Uint8Array) => jsonOfStored({ base64: Buffer.from(bytes as string).toString("base64") });
     expect(JSON.parse(json('{"id": 7}'))).toBe('{"id": 7}');
     expect([json('{"id":9007199254740993}'), json("1.10"), json("hello")]).toEqual(['{"id":9007199254740993}', "1.10", '"hello"']);
-    // Each of these would be another value if it stood there as it is.
+    // Each of these would become a different value if it were written verbatim.
     expect([json("null"), json('"quoted"'), json('{"base64":"AA=="}'), json("7\n"), json(Uint8Array.of(255))]).toEqual(['"null"', '"\\"quoted\\""', '"{\\"base64\\":\\"AA==\\"}"', '"7\\n"', '{"base64":"/w=="}']);
     expect(jsonOfStored(null)).toBe("null");
   });

@@ -1,4 +1,4 @@
-// Bytes as the serializers of Kafka 4.3.1 and of msgpack and cbor2 for Python wrote them, in hex, with what they say.
+// Bytes written by the serializers of Kafka 4.3.1 and by Python's msgpack and cbor2, in hex, with their decoded values.
 
 export const KAFKA_NUMBERS: [digits: string, number: string, format: "number" | "float"][] = [
   ["0020000000000001", "9007199254740993", "number"],
@@ -29,7 +29,10 @@ const MEMBER_JSON =
 const GROUP_JSON = `{"protocolType":"consumer","generation":3,"protocol":"range","leader":"m-1","currentStateTimestamp":1795000000000,"members":[${MEMBER_JSON}]}`;
 const member = (type: number, version0: string) => `{"key":{"type":${type},"data":{"groupId":"g","memberId":"m"}},"value":{"version":0,"data":${version0}}}`;
 
-/** With the line that Kafka's formatter prints, or for the types that it does not print, the JSON of Kafka's own converter. */
+/**
+ * With the line that Kafka's formatter prints or, for the types that it does not print, the JSON of Kafka's own
+ * converter.
+ */
 export const GROUP_RECORDS: [name: string, key: string, value: string | null, json: string][] = [
   ["offset, version 1", OFFSET_KEY, "0001002000000000000100016d000001a1ee565e00000001a1ee5661e8", `{"key":${OFFSET_KEY_JSON},"value":{"version":1,"data":{"offset":9007199254740993,"metadata":"m","commitTimestamp":1795000000000,"expireTimestamp":1795000001000}}}`],
   ["offset, version 3", OFFSET_KEY, "000300200000000000010000000400016d000001a1ee565e00", `{"key":${OFFSET_KEY_JSON},"value":{"version":3,"data":{"offset":9007199254740993,"leaderEpoch":4,"metadata":"m","commitTimestamp":1795000000000}}}`],

@@ -5,7 +5,7 @@ import { datum, elementsOf, indented, inOneLine, membersOf } from "../src/json/s
 import { asStored, piecesOf, preview } from "../src/decode/layout";
 import { bytesOf, PLAIN, read } from "../src/decode/reading";
 
-/** Each of these is another after JSON.parse and JSON.stringify. */
+/** JSON.parse followed by JSON.stringify changes each of these. */
 const FRAGILE = ["9007199254740993", "1.10", "1e400", "-0", '{"b":1,"2":0,"1":0,"b":2}', '{"__proto__":{"a":1}}', '["\\u00e9\\/",0.30000000000000004]'];
 
 describe("what users stored", () => {

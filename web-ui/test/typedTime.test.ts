@@ -17,7 +17,7 @@ describe("a time that is typed", () => {
     ["2026-12-23T21:04:00Z", "2026-12-23T21:04:00Z"],
     ["2026-12-23 21:04:00+01:00", "2026-12-23 21:04:00+01:00"],
     ["1795000000000", "@1795000000000"],
-    // The gateway rejects this one, and names seconds as the likely unit.
+    // The gateway rejects this one, and suggests seconds as the likely unit.
     ["1795000000", "@1795000000"],
     ["1h30m", "1h30m"],
     ["-2w", "-2w"],

@@ -11,7 +11,7 @@ declare global {
 }
 globalThis.IS_REACT_ACT_ENVIRONMENT = true;
 
-/** A machine that builds something else meanwhile is slow, and that is no fault of the page. */
+/** Allows for a machine that is busy with other builds. */
 const PATIENCE = { timeout: 10_000 };
 
 class FakeSocket implements SocketLike {

@@ -1,4 +1,4 @@
-// Bytes, and the texts that stand for them.
+// Conversions between bytes and their text encodings.
 
 export function fromBase64(base64: string): Uint8Array {
   const chars = atob(base64);
@@ -7,7 +7,7 @@ export function fromBase64(base64: string): Uint8Array {
   return bytes;
 }
 
-/** A call has room for so many arguments in every browser. */
+/** Every browser supports this many arguments in one call. */
 const CHARS_A_CALL = 0x8000;
 
 export function toBase64(bytes: Uint8Array): string {
@@ -20,7 +20,7 @@ export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text)
 
 const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** The text whose UTF-8 these bytes are, with its byte-order mark; null for other bytes. */
+/** Decodes UTF-8, keeping any byte-order mark; null if the bytes are not valid UTF-8. */
 export function textOf(bytes: Uint8Array): string | null {
   try {
     return strict.decode(bytes);
@@ -29,13 +29,13 @@ export function textOf(bytes: Uint8Array): string | null {
   }
 }
 
-/** A line fits beside a list, and on a phone. */
+/** A line must fit next to a list, and on a phone. */
 const BYTES_A_LINE = 8;
 const hexByte = (byte: number) => byte.toString(16).padStart(2, "0");
 
 export const hexOf = (bytes: Uint8Array): string => Array.from(bytes, hexByte).join(" ");
 
-/** As `xxd` writes it: the place, some bytes, and what of them is text. */
+/** The format of `xxd`: the offset, the bytes in hex, and their printable characters. */
 export function* hexLines(bytes: Uint8Array): Generator<string> {
   for (let at = 0; at < bytes.length; at += BYTES_A_LINE) {
     const part = bytes.subarray(at, at + BYTES_A_LINE);

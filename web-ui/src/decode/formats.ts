@@ -1,4 +1,4 @@
-/** How the bytes of a key or a value can be read, as an address says it. */
+/** The formats in which a key or a value can be displayed, as named in the URL. */
 export const FORMATS = ["auto", "json", "text", "number", "float", "msgpack", "cbor", "hex"] as const;
 export type Format = (typeof FORMATS)[number];
 

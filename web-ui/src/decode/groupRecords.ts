@@ -1,5 +1,5 @@
-// The records of __consumer_offsets, written as Kafka's own formatters write them. A key is its type (int16) and a message; a
-// value is its version (int16) and a message that belongs to the type of the key.
+// Decodes the records of __consumer_offsets as Kafka's own formatters do. A key is its type (int16) and a message. A
+// value is its version (int16) and a message whose schema depends on the key's type.
 import type { Reading } from "./reading";
 import { type Field, type Type, WireMessage } from "./wireMessage";
 
@@ -54,7 +54,7 @@ const MEMBER = fields({ groupId: "string", memberId: "string" });
 const ASSIGNED: Field[] = [...fields({ topicId: "uuid", partitions: { each: "int32" } }), { name: "assignmentEpochs", type: { each: "int32" }, tag: 0 }];
 const consumer = (key: Field[], value: Field[]): Kind => ({ key, value, flexibleSince: 0 });
 
-/** By the type of the key. */
+/** Keyed by the type of the record key. */
 const KINDS: Record<number, Kind> = {
   0: OFFSET,
   1: OFFSET,
@@ -74,7 +74,7 @@ const KINDS: Record<number, Kind> = {
   16: consumer(fields({ groupId: "string", regularExpression: "string" }), fields({ topics: { each: "string" }, version: "int64", timestamp: "int64" })),
 };
 
-/** The number that a key or a value begins with. */
+/** The int16 at the start of a key or a value. */
 const headOf = (bytes: Uint8Array): number => (bytes.length < 2 ? -1 : new DataView(bytes.buffer, bytes.byteOffset).getInt16(0));
 
 export function readGroupKey(key: Uint8Array): Reading {
@@ -84,7 +84,9 @@ export function readGroupKey(key: Uint8Array): Reading {
   return written(key, "type", new WireMessage(key.subarray(2), 0, false), kind.key);
 }
 
-/** @param key of the same record */
+/**
+ * @param key the key of the same record
+ */
 export function readGroupValue(key: Uint8Array | null, value: Uint8Array): Reading {
   const kind = key === null ? undefined : KINDS[headOf(key)];
   if (kind === undefined) return { kind: "bytes", bytes: value };

@@ -1,4 +1,5 @@
-// Readings as text for the page: the beginning in one line for a table, and all of it in pieces that a browser lays out one by one.
+// Formats decoded values for display: a one-line preview for a table, or the full text in chunks that the browser lays
+// out incrementally.
 import { beginningInOneLine, inOneLine, layoutOf } from "../json/source";
 import { hexLines, hexOf, toBase64 } from "./bytes";
 import type { Reading } from "./reading";
@@ -7,7 +8,7 @@ const PREVIEW_CHARS_MAX = 400;
 const PREVIEW_BYTES_MAX = 64;
 const PIECE_CHARS = 8_000;
 
-/** One line for a table's cell. */
+/** A one-line preview for a table cell. */
 export function preview(reading: Reading): string {
   switch (reading.kind) {
     case "none": return "null";
@@ -19,7 +20,7 @@ export function preview(reading: Reading): string {
 
 const cut = (text: string) => (text.length > PREVIEW_CHARS_MAX ? `${text.slice(0, PREVIEW_CHARS_MAX)}…` : text);
 
-/** All of it in one line, as a file of lines needs it. */
+/** The whole value on one line, for line-based files. */
 export function inFull(reading: Reading): string {
   switch (reading.kind) {
     case "none": return "";
@@ -29,7 +30,7 @@ export function inFull(reading: Reading): string {
   }
 }
 
-/** For the clipboard: as it was stored, and not as it is laid out. */
+/** For the clipboard: the stored text, without formatting. */
 export function asStored(reading: Reading): string {
   switch (reading.kind) {
     case "none": return "";
@@ -39,7 +40,7 @@ export function asStored(reading: Reading): string {
   }
 }
 
-/** All of it over as many lines as it takes, in pieces of some thousand characters that end with a line where they can. */
+/** The whole formatted value, in chunks of a few thousand characters that end at a line break where possible. */
 export function piecesOf(reading: Reading): Generator<string> {
   switch (reading.kind) {
     case "none": return gathered([]);

@@ -1,11 +1,11 @@
-// What the libraries for MessagePack and CBOR make of bytes, as JSON. Numbers keep all of their digits, members keep their
-// order, and what JSON has no form for is an object that names it.
+// Converts the output of the MessagePack and CBOR libraries to JSON. Numbers keep all their digits, fields keep their
+// order, and a type that JSON lacks becomes an object that names it.
 import { toBase64 } from "./bytes";
 
-/** A member of an object has this before its name, since JavaScript would move names that are numbers to the front. */
+/** The prefix of each field name, because JavaScript would move numeric keys to the front. */
 export const NAME_MARK = "=";
 
-/** Something that the format has and JSON has not, such as a tag of CBOR. */
+/** A value that has no JSON equivalent, such as a CBOR tag. */
 export interface Special {
   named: [name: string, value: unknown][];
 }

@@ -1,5 +1,5 @@
-// What the bytes of a key or a value say in a format. Nothing is lost on the way: text and JSON stay as they were stored, and
-// bytes that do not have the format are shown as bytes, with the reason.
+// Decodes a key or a value in a format, without loss. Text and JSON stay as stored, and bytes that do not match the
+// format are shown as bytes, with the reason.
 import type { Datum, JsonText } from "../json/source";
 import { fromBase64, textOf, utf8 } from "./bytes";
 
@@ -14,7 +14,7 @@ export type Displayed = Datum | { readonly base64: string };
 
 export type ReadBytes = (bytes: Uint8Array) => Reading;
 
-/** The API writes `{"base64": "…"}` for bytes that are no text, and for all bytes when asked for base64. */
+/** The API returns `{"base64": "…"}` for bytes that are not text, and for all bytes if base64 is requested. */
 const BYTES = /^\{\s*"base64"\s*:\s*"([A-Za-z0-9+/]*={0,2})"\s*\}$/;
 
 export function base64Of(value: Displayed): string | undefined {
@@ -22,7 +22,7 @@ export function base64Of(value: Displayed): string | undefined {
   return "base64" in value ? value.base64 : BYTES.exec(value.json)?.[1];
 }
 
-/** What was stored; null where there is no key or value. */
+/** The stored bytes; null if there is no key or value. */
 export function bytesOf(value: Displayed): Uint8Array | null {
   if (value === null) return null;
   const base64 = base64Of(value);
@@ -30,14 +30,14 @@ export function bytesOf(value: Displayed): Uint8Array | null {
   return utf8(typeof value === "string" ? value : (value as JsonText).json);
 }
 
-/** Its bytes; null where there is no key or value. */
+/** The size in bytes; null if there is no key or value. */
 export function sizeOf(value: Displayed): number | null {
   const base64 = base64Of(value);
   if (base64 === undefined) return bytesOf(value)?.length ?? null;
   return (base64.length / 4) * 3 - (base64.endsWith("==") ? 2 : base64.endsWith("=") ? 1 : 0);
 }
 
-/** Text has no such characters, and small numbers of 4 or 8 bytes consist of them. */
+/** Text does not contain these characters, but small 4-byte or 8-byte numbers consist of them. */
 // oxlint-disable-next-line no-control-regex
 const CONTROLS = /[\u0000-\u0008\u000b\u000e-\u001a\u001c-\u001f\u007f]/;
 
@@ -52,7 +52,7 @@ export function isJson(text: string): boolean {
 
 const looksLikeDocument = (text: string) => /^\s*[[{]/.test(text);
 
-/** JSON and text where the bytes can be nothing else that people would read, and otherwise the bytes. */
+/** Shows JSON or text if the bytes are unambiguously that, and otherwise the raw bytes. */
 export const readAuto: ReadBytes = (bytes) => {
   const text = textOf(bytes);
   if (text === null || CONTROLS.test(text)) return { kind: "bytes", bytes };
@@ -82,7 +82,7 @@ const readNumber: ReadBytes = (bytes) => {
 const readFloat: ReadBytes = (bytes) => {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (bytes.length === 8) return { kind: "text", text: String(view.getFloat64(0)) };
-  // The shortest digits that name the same float: 0.1 and not 0.10000000149011612.
+  // The shortest decimal that identifies the float: 0.1 instead of 0.10000000149011612.
   if (bytes.length === 4) return { kind: "text", text: shortest(view.getFloat32(0)) };
   return { kind: "bytes", bytes, why: `a floating-point number has 4 or 8 bytes, not ${bytes.length}` };
 };
@@ -109,22 +109,22 @@ export function read(value: Displayed, bytesReader: ReadBytes): Reading {
 
 const NUMBER_BYTES = [4, 8];
 
-/** Whether bytes that `auto` leaves alone may be a number: then only the user knows. */
+/** Whether bytes that `auto` does not decode may be a number, which only the user can confirm. */
 export function mayBeNumber(reading: Reading): boolean {
   return reading.kind === "bytes" && NUMBER_BYTES.includes(reading.bytes.length);
 }
 
-/** Above this a table's cell reads only the beginning: a page may have many values of a megabyte. */
+/** Above this size a table cell decodes only the beginning, because a page may have many megabyte-sized values. */
 const CELL_BASE64_MAX = 100_000;
 const BEGINNING_BASE64 = 4_000;
 const UTF8_TAIL_MAX = 3;
 
-/** What a table's cell needs of a value. */
+/** Decodes as much of a value as a table cell needs. */
 export function readForCell(value: Displayed, whole: () => Reading): Reading {
   const base64 = base64Of(value);
   if (base64 === undefined || base64.length <= CELL_BASE64_MAX) return whole();
   const bytes = fromBase64(base64.slice(0, BEGINNING_BASE64));
-  // The cut may go through a character.
+  // The truncation may split a character.
   for (let dropped = 0; dropped <= UTF8_TAIL_MAX; dropped += 1) {
     const reading = readAuto(bytes.subarray(0, bytes.length - dropped));
     if (reading.kind !== "bytes") return reading;

@@ -6,7 +6,7 @@ export interface PackedReaders {
   cbor: ReadBytes;
 }
 
-/** The readers of MessagePack and CBOR, which are loaded once there are bytes that may be either. */
+/** The MessagePack and CBOR decoders, loaded only when some bytes may be in either format. */
 export function usePacked(isNeeded: boolean): PackedReaders | undefined {
   const { data } = useQuery({
     queryKey: ["packed readers"],

@@ -11,13 +11,13 @@ export interface RecordReader {
 
 const GROUPS_TOPIC = "__consumer_offsets";
 
-/** These read what a schema makes of the bytes, and the others the bytes themselves. */
+/** These formats read the schema-decoded value, and the others read the raw bytes. */
 const OF_TEXT: Format[] = ["auto", "json", "text"];
 
 const keyOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? viewOf(record, "key") : record.key);
 const valueOf = (record: StoredRecord, format: Format) => (OF_TEXT.includes(format) ? viewOf(record, "value") : record.value);
 
-/** What is not needed for most topics is loaded when a page asks for it. */
+/** Decoders that most topics do not need are loaded on demand. */
 async function load(format: Format): Promise<ReadBytes> {
   if (format === "msgpack") return (await import("./msgpack")).readMsgpack;
   if (format === "cbor") return (await import("./cbor")).readCbor;
@@ -35,10 +35,10 @@ async function readerOf(topic: string, keyFormat: Format, valueFormat: Format): 
   };
 }
 
-/** An address may be typed by hand. */
+/** The URL may have been edited by hand. */
 const known = (format: Format | undefined): Format => FORMATS.find((each) => each === format) ?? "auto";
 
-/** Reads keys and values in the formats that were chosen; null for the moment in which a format is loaded. */
+/** Decodes keys and values in the selected formats; null while a decoder is loading. */
 export function useReader(topic: string, keyFormat: Format | undefined, valueFormat: Format | undefined): RecordReader | null {
   const [key, value] = [known(keyFormat), known(valueFormat)];
   const isPlain = topic !== GROUPS_TOPIC && key in PLAIN && value in PLAIN;

@@ -1,4 +1,4 @@
-// Reads a message of Kafka's wire formats by its fields, and writes it as JSON, as Kafka's own formatter does.
+// Decodes a Kafka wire-format message from its field definitions to JSON, as Kafka's own formatter does.
 import { textOf, toBase64 } from "./bytes";
 
 type Scalar = "int8" | "int16" | "int32" | "int64" | "string" | "bytes" | "uuid";
@@ -7,10 +7,10 @@ export type Type = Scalar | { each: Type } | Field[];
 export interface Field {
   name: string;
   type: Type;
-  /** The versions that have it. */
+  /** The versions that have the field. */
   since?: number;
   until?: number;
-  /** Its number, where it is written only when it is not the default. */
+  /** The tag of a tagged field, which is written only if it differs from the default. */
   tag?: number;
 }
 
@@ -29,7 +29,9 @@ export class WireMessage {
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  /** @throws RangeError when the bytes end before the message does, or go on behind it */
+  /**
+   * @throws RangeError if the bytes are shorter or longer than the message
+   */
   json(fields: Field[]): string {
     const json = this.struct(fields);
     if (this.at !== this.bytes.length) throw new RangeError(`${this.bytes.length - this.at} unexpected bytes after the message`);
@@ -81,7 +83,7 @@ export class WireMessage {
     }
   }
 
-  /** A struct that may be null, which only tagged ones are here, begins with 1, and is 0 where it is null. */
+  /** A nullable struct, which occurs here only in tagged fields, starts with 1, or is 0 if null. */
   private isNullStruct(): boolean {
     return this.varint() === 0;
   }

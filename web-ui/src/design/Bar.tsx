@@ -1,7 +1,7 @@
 import type { Level } from "../api/types";
 import styles from "./Bar.module.css";
 
-/** A share of a whole. */
+/** A bar that shows a fraction of a total. */
 export function Bar({ share, level = "ok", label }: { share: number; level?: Level | "accent"; label: string }) {
   const held = Math.max(0, Math.min(1, share));
   return (

@@ -26,7 +26,7 @@ function colour(name: string): string {
   return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 }
 
-/** The theme in force; charts draw on canvas, which knows no custom properties. */
+/** The current theme. Charts draw on a canvas, which does not support CSS custom properties. */
 function useThemeStamp(): string {
   const [stamp, setStamp] = useState("");
   useEffect(() => {
@@ -48,7 +48,7 @@ function times(endMs: number, stepMs: number, length: number): number[] {
   return Array.from({ length }, (_, index) => (endMs - (length - 1 - index) * stepMs) / MS_PER_S);
 }
 
-/** Axis labels without repetition: of equal labels only an exact one is shown. */
+/** Axis labels without duplicates: among equal labels, only the exact one is shown. */
 export function axisWords(values: number[], format: (value: number) => string): string[] {
   const words = values.map((value) => format(value));
   return words.map((word, place) => (words.indexOf(word) === words.lastIndexOf(word) || Number.isInteger(values[place]) ? word : ""));
@@ -57,13 +57,13 @@ export function axisWords(values: number[], format: (value: number) => string): 
 const MINUTE_S = 60;
 const DAY_S = 86_400;
 
-/** As much of a time as tells it from its neighbours on the axis. */
+/** Formats only as much of a time as distinguishes it from the adjacent ticks. */
 export function tickWords(timeMs: number, stepS: number): string {
   if (stepS >= DAY_S) return day(timeMs).slice(5);
   return stepS < MINUTE_S ? clock(timeMs) : clock(timeMs).slice(0, 5);
 }
 
-/** What draws, which the first page does not wait for. */
+/** Loads the chart library lazily, so that the first page does not wait for it. */
 function usePlot(): typeof uPlot | null {
   const [made, setMade] = useState<{ Plot: typeof uPlot } | null>(null);
   useEffect(() => {
@@ -85,7 +85,7 @@ function options(width: number, height: number, names: string[], format: (value:
     padding: [8, 22, 0, 0],
     legend: { show: false },
     cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
-    // One value alone has no length on the axis.
+    // A single value has no range on the axis.
     scales: { x: { range: (_plot, low, high) => (high > low ? [low, high] : [high - MINUTE_S, high]) }, y: { range: (_plot, _low, high) => [0, high > 0 ? high * 1.12 : 1] } },
     axes: [
       { ...axis, grid: { show: false }, values: (_plot, splits, _axis, _space, stepS) => splits.map((atS) => tickWords(atS * MS_PER_S, stepS)), space: 90, size: 26 },
@@ -101,7 +101,7 @@ function options(width: number, height: number, names: string[], format: (value:
   };
 }
 
-/** Lines over time. The legend says the values under the pointer, or the newest ones. */
+/** A time series chart. The legend shows the values under the pointer, or else the latest ones. */
 export function Chart({ label, stepMs, endMs, lines, format, height = 190, isFilled = true }: ChartProps) {
   const frame = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot | null>(null);

@@ -9,7 +9,7 @@ export function Button({ look = "plain", className = "", type = "button", ...res
   return <button type={type} className={`${styles.button} ${styles[look]} ${className}`} {...rest} />;
 }
 
-/** One of a few, all of them in sight. */
+/** A choice among a few options, all of them visible. */
 export function Segmented<T extends string>(props: { label: string; value: T; options: readonly T[]; onChange: (value: T) => void; names?: Partial<Record<T, ReactNode>> }) {
   const { label, value, options, onChange, names = {} } = props;
   return (
@@ -90,7 +90,9 @@ export function Field({ label, hint, children }: { label: string; hint?: ReactNo
 
 const COPIED_MS = 1_200;
 
-/** @param text a function where making the text takes a while */
+/**
+ * @param text a function if the text is expensive to build
+ */
 export function Copy({ text, children = "Copy", look = "quiet" }: { text: string | (() => string); children?: ReactNode; look?: ButtonProps["look"] }) {
   const [outcome, setOutcome] = useState<"Copied" | "Copy failed" | null>(null);
   useEffect(() => {
@@ -124,8 +126,7 @@ async function copy(text: string, button: HTMLElement): Promise<void> {
 
 /**
  * A command or a document, with a button that copies it.
- *
- * @param copied what is copied, where that is not what is shown
+ * @param copied the text to copy, if it differs from the displayed text
  */
 export function Code({ text, copied = text, label }: { text: string; copied?: string; label?: string }) {
   return (

@@ -3,7 +3,9 @@ import { Dialog as Radix } from "radix-ui";
 import { type ReactNode, useEffect, useRef } from "react";
 import styles from "./Dialog.module.css";
 
-/** @param isRead whether it is mostly text: then the keyboard begins at its top, and not at its first control */
+/**
+ * @param isRead whether it is mostly text, in which case focus starts at the top instead of at the first control
+ */
 export function Dialog(props: { title: string; open: boolean; onClose: () => void; children: ReactNode; footer?: ReactNode; wide?: boolean; isRead?: boolean }) {
   const opener = useRef<Element | null>(null);
   const onOpenAutoFocus = (event: Event) => {

@@ -1,7 +1,7 @@
 import type { Effect } from "../api/plan";
 import { Notice } from "./Panel";
 
-/** What the server says that a plan will do. */
+/** The effects of a plan, as reported by the server. */
 export function Effects({ effects }: { effects: Effect[] }) {
   return (
     <div data-effects>

@@ -3,7 +3,7 @@ import type { Problem } from "../api/types";
 import styles from "./Panel.module.css";
 import { Shape } from "./Status";
 
-/** A titled sheet; what does not fit its width scrolls inside of it. */
+/** A titled panel. Content that is too wide scrolls inside it. */
 export function Panel(props: { title?: ReactNode; note?: ReactNode; actions?: ReactNode; children: ReactNode; flush?: boolean; wide?: boolean }) {
   const { title, note, actions, children, flush = false, wide = false } = props;
   return (
@@ -20,7 +20,7 @@ export function Panel(props: { title?: ReactNode; note?: ReactNode; actions?: Re
   );
 }
 
-/** The top of a page: its name, what it is about in a line, and what can be done. */
+/** The header of a page: its title, a one-line description, and its actions. */
 export function PageHead(props: { title: ReactNode; children?: ReactNode; actions?: ReactNode }) {
   return (
     <div className={styles.pageHead}>
@@ -33,7 +33,7 @@ export function PageHead(props: { title: ReactNode; children?: ReactNode; action
   );
 }
 
-/** Said in place of what is not there, with what to do about it. */
+/** An empty state, with a suggested action. */
 export function Empty({ title, children }: { title: string; children?: ReactNode }) {
   return (
     <div className={styles.empty}>
@@ -64,7 +64,7 @@ export function Notice({ children }: { children: ReactNode }) {
   );
 }
 
-/** Holds the place of what is on its way, so that nothing jumps when it is there. */
+/** A placeholder for data that is loading, which prevents layout shift. */
 export function Loading({ rows = 6 }: { rows?: number }) {
   return (
     <div className={styles.loading} role="status" aria-label="loading">
@@ -75,7 +75,7 @@ export function Loading({ rows = 6 }: { rows?: number }) {
   );
 }
 
-/** Facts beside each other: a small name above each value. */
+/** A row of values, each with a small label above it. */
 export function Facts({ children }: { children: ReactNode }) {
   return <dl className={styles.facts}>{children}</dl>;
 }

@@ -16,7 +16,10 @@ export function failureOf(source: Source): Problem | null {
   return source.data === undefined || isPermanent(problem) ? problem : null;
 }
 
-/** Shows why a source failed, and otherwise nothing. @param title says what is missing from the page */
+/**
+ * Shows why a source failed, and otherwise nothing.
+ * @param title describes what is missing from the page
+ */
 export function Failure({ of, title }: { of: Source; title?: string }) {
   const problem = failureOf(of);
   return problem === null ? null : <ProblemNote problem={{ ...problem, title: title ?? problem.title }} />;

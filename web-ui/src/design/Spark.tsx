@@ -2,7 +2,7 @@ import styles from "./Chart.module.css";
 
 const WIDTH = 120;
 
-/** The shape of the last minutes, without axes. Holes stay holes. */
+/** A sparkline of the last minutes, without axes. Gaps are preserved. */
 export function sparkPath(values: readonly (number | null)[], width: number, height: number): string {
   const known = values.filter((value): value is number => value !== null && value !== undefined);
   if (known.length < 2) return "";
@@ -22,12 +22,12 @@ export function sparkPath(values: readonly (number | null)[], width: number, hei
   return path;
 }
 
-/** Takes every n-th value's maximum, so that a peak of a second is still seen among hundreds. */
+/** Downsamples by the maximum of each bucket, so that a one-second peak stays visible among hundreds of values. */
 export function thinned(values: readonly (number | null)[], lengthMax: number): (number | null)[] {
   const bucket = Math.ceil(values.length / lengthMax);
   if (bucket <= 1) return [...values];
   const thin: (number | null)[] = [];
-  // From the newest backwards, so that buckets do not swim as the series moves on.
+  // Start from the newest value, so that buckets do not shift as the series advances.
   for (let end = values.length; end > 0; end -= bucket) {
     const known = values.slice(Math.max(0, end - bucket), end).filter((value): value is number => value !== null && value !== undefined);
     thin.push(known.length === 0 ? null : Math.max(...known));

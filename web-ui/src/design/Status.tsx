@@ -6,7 +6,9 @@ export type Signal = Level | "off";
 
 const WORDS: Record<Signal, string> = { ok: "healthy", warn: "warning", bad: "problem", off: "inactive" };
 
-/** A state by shape as well as by colour: a disc is well, a triangle warns, a square is bad, a ring is off. */
+/**
+ * Shows a status by shape as well as colour: a disc is healthy, a triangle a warning, a square an error, a ring off.
+ */
 export function Shape({ signal, size = 10, title }: { signal: Signal; size?: number; title?: string }) {
   return (
     <svg className={`${styles.shape} ${styles[signal]}`} width={size} height={size} viewBox="0 0 12 12" role="img" aria-label={title ?? WORDS[signal]}>
@@ -27,7 +29,7 @@ export function Status({ signal, children }: { signal: Signal; children: ReactNo
   );
 }
 
-/** A word in a frame, for what is neither good nor bad: "internal", "leader", "preferred". */
+/** A framed label for a neutral attribute: "internal", "leader", "preferred". */
 export function Tag({ children, tone = "plain" }: { children: ReactNode; tone?: "plain" | "accent" | Level }) {
   return <span className={`${styles.tag} ${styles[`tag-${tone}`] ?? ""}`}>{children}</span>;
 }

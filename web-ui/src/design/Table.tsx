@@ -10,7 +10,7 @@ export interface Column<Row> {
   cell: (row: Row, index: number) => ReactNode;
   /** Numbers are right-aligned. */
   numeric?: boolean;
-  /** A CSS grid track; tables of one page share their look by sharing these. */
+  /** A CSS grid track. Tables on one page align by using the same tracks. */
   width?: string;
   sortable?: boolean;
 }
@@ -23,17 +23,17 @@ export interface Sort {
 interface TableProps<Row> {
   label: string;
   columns: Column<Row>[];
-  /** How many there are; with `rowAt` they need not all be there. */
+  /** The total number of rows. With `rowAt`, they need not all be loaded. */
   count: number;
-  /** Undefined for a row that is still on its way. */
+  /** Undefined for a row that is still loading. */
   rowAt: (index: number) => Row | undefined;
   keyAt?: (index: number) => string | number;
   sort?: Sort;
   onSort?: (sort: Sort) => void;
-  /** The height of the scrolling body in px; without it the table is as high as its rows. */
+  /** The height of the scrolling body in px. Without it, the table is as tall as its rows. */
   height?: number | string;
   rowHeight?: number;
-  /** Tells which rows are in sight. */
+  /** Reports the visible rows. */
   onRange?: (first: number, last: number) => void;
   onRow?: (row: Row) => void;
   isMarked?: (row: Row) => boolean;
@@ -47,19 +47,19 @@ const track = (column: Pick<Column<never>, "width">) => column.width ?? "minmax(
 const COLUMN_GAP_PX = 16;
 const ROW_PADDING_PX = 32;
 
-/** The least width of a table; below it the table scrolls sideways. */
+/** The minimum width of a table, below which it scrolls horizontally. */
 export function minWidthPx(columns: Pick<Column<never>, "width">[]): number {
   const least = columns.map((column) => Number.parseInt(/(\d+)px/.exec(track(column))?.[1] ?? "0", 10));
   return least.reduce((sum, each) => sum + each, 0) + COLUMN_GAP_PX * (columns.length - 1) + ROW_PADDING_PX;
 }
 
-/** Another press of the column that sorts turns it round; a column of numbers begins with the largest. */
+/** Clicking the sorted column again reverses the order. A numeric column starts descending. */
 export function nextSort<Row>(current: Sort | undefined, column: Column<Row>): Sort {
   if (current?.key === column.key) return { key: column.key, order: current.order === "asc" ? "desc" : "asc" };
   return { key: column.key, order: column.numeric === true ? "desc" : "asc" };
 }
 
-/** A table that draws only the rows in sight, whether it has ten or ten thousand. */
+/** A virtualized table, which renders only the visible rows. */
 export function Table<Row>(props: TableProps<Row>) {
   const { label, columns, count, rowAt, keyAt, sort, onSort, height, rowHeight = ROW_HEIGHT_PX, onRange, onRow, isMarked, empty } = props;
   const body = useRef<HTMLDivElement>(null);
@@ -134,7 +134,7 @@ interface BodyRowProps<Row> {
   onPress: ((row: Row) => void) | undefined;
 }
 
-/** Enter presses a row, and the arrows go to the next one. */
+/** Enter activates a row, and the arrow keys move between rows. */
 function onKey(event: KeyboardEvent<HTMLElement>, press: () => void): void {
   const { nextElementSibling: next, previousElementSibling: previous } = event.currentTarget;
   if (event.key === "Enter") return press();
@@ -165,7 +165,7 @@ function DrawnRow<Row>({ row, index, columns, height, isMarked, onPress }: BodyR
   );
 }
 
-/** Drawn again only when it is another row, or its columns are others: scrolling draws only what comes into sight. */
+/** Re-rendered only when the row or the columns change, so scrolling renders only newly visible rows. */
 const BodyRow = memo(DrawnRow) as typeof DrawnRow;
 
 function Heading<Row>({ column, sort, onSort }: { column: Column<Row>; sort: Sort | undefined; onSort: ((sort: Sort) => void) | undefined }) {

@@ -1,4 +1,4 @@
-/** Lets the browser save a text as a file. */
+/** Downloads a text as a file. */
 export function saveFile(name: string, type: string, parts: string[]): void {
   const address = URL.createObjectURL(new Blob(parts, { type }));
   const link = document.createElement("a");

@@ -6,7 +6,7 @@ export function rawCsvField(text: string): string {
   return text === "" || /[",\r\n]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** The same, with an apostrophe before a formula. */
+/** A CSV field with an apostrophe before any formula. */
 export function csvField(value: string): string {
   return rawCsvField(FORMULA.test(value) ? `'${value}` : value);
 }

@@ -1,4 +1,4 @@
-// Numbers for people. Three significant digits are what an eye compares; the exact value goes into a title.
+// Formats numbers for display. Three significant digits are enough to compare, and the exact value goes in a tooltip.
 
 const BYTE_UNITS = ["B", "kB", "MB", "GB", "TB", "PB"] as const;
 const COUNT_UNITS = ["", "k", "M", "G", "T", "P"] as const;
@@ -17,14 +17,14 @@ function scaled(value: number, units: readonly string[]): { text: string; unit: 
   return { text: sign + left.toFixed(digits), unit: units[step]! };
 }
 
-/** 1234567 → "1.23 MB". Powers of 1000, as disks and networks are sold. */
+/** 1234567 → "1.23 MB". Uses powers of 1000, as disk and network specifications do. */
 export function bytes(value: number | null | undefined): string {
   if (value === null || value === undefined) return "–";
   const { text, unit } = scaled(value, BYTE_UNITS);
   return `${text} ${unit}`;
 }
 
-/** 12345 → "12.3k"; a 64-bit count may come as a string. */
+/** 12345 → "12.3k". A 64-bit count may be a string. */
 export function count(value: number | string | null | undefined): string {
   if (value === null || value === undefined) return "–";
   const number = Number(value);
@@ -67,7 +67,7 @@ export function plural(howMany: number | string, one: string, many = `${one}s`):
   return `${grouped(howMany)} ${String(howMany) === "1" ? one : many}`;
 }
 
-/** Compares two 64-bit numbers that came as strings, without losing their last digits. */
+/** Compares two 64-bit numbers given as strings, without losing precision. */
 export function compareLong(left: string | null | undefined, right: string | null | undefined): number {
   if (left === right) return 0;
   if (left == null) return right == null ? 0 : -1;

@@ -12,7 +12,10 @@ export const shellCommand = (...words: string[]): ShellCommand => words.map(shel
 /** `true` is a flag, and an array repeats the option. `false` and null omit it. */
 type Options = Record<string, string | number | boolean | null | string[]>;
 
-/** A `taffrail` command for this cluster, whatever the default of the shell. Arguments and values that start with a hyphen are not mistaken for options. */
+/**
+ * A `taffrail` command for this cluster, regardless of the shell's default cluster. Arguments and values that start
+ * with a hyphen are not mistaken for options.
+ */
 export function taffrail(subcommand: string, names: string[], options: Options = {}): ShellCommand {
   const words = Object.entries("--connect" in options ? options : { ...options, "--http": gatewayAddress() }).flatMap(([option, given]) => {
     if (given === null || typeof given === "boolean") return given === true ? [option] : [];

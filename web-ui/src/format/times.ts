@@ -1,4 +1,4 @@
-// Times and durations for people, in the browser's time zone.
+// Formats times and durations for display, in the browser's time zone.
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -35,7 +35,7 @@ export function seconds(value: number | null | undefined): string {
   return value === null || value === undefined ? "–" : duration(value * SECOND);
 }
 
-/** "3 min ago"; what lies ahead by a skewed clock counts as now. */
+/** "3 min ago". A future time, caused by clock skew, counts as now. */
 export function ago(timeMs: number | null | undefined, nowMs: number): string {
   if (timeMs === null || timeMs === undefined) return "–";
   const ms = nowMs - timeMs;

@@ -1,7 +1,8 @@
-// JSON as it was sent. A parser that makes values rounds 9007199254740993, writes 1.10 as 1.1, moves members whose names are
-// digits, and drops all but the last of those that share a name. So what users stored stays text, and is only cut and laid out here.
+// Works on JSON as it was sent. Parsing it into values would round 9007199254740993, turn 1.10 into 1.1, reorder fields
+// with numeric names, and keep only the last of duplicate fields. So stored data stays text, which this module only
+// splits and formats.
 
-/** Any JSON but a string and null, as it was sent. */
+/** Any JSON value except a string or null, as it was sent. */
 export interface JsonText {
   json: string;
 }
@@ -9,13 +10,13 @@ export interface JsonText {
 /** A key, a value or a header. */
 export type Datum = string | null | JsonText;
 
-/** What a whole JSON value is, of which only strings are read. */
+/** Wraps a complete JSON value. Only strings are parsed. */
 export function datum(source: string): Datum {
   if (source === "null") return null;
   return source.startsWith('"') ? (JSON.parse(source) as string) : { json: source };
 }
 
-/** The same as JSON again. */
+/** Converts a datum back to JSON. */
 export function jsonOf(value: Datum): string {
   if (value === null) return "null";
   return typeof value === "string" ? JSON.stringify(value) : value.json;
@@ -54,7 +55,7 @@ function* tokens(text: string): Generator<string> {
   }
 }
 
-/** Where the value ends that begins there. */
+/** The end of the value that starts at the position. */
 function endOfValue(text: string, from: number): number {
   let depth = 0;
   let at = from;
@@ -82,7 +83,7 @@ export function elementsOf(array: string): string[] {
   return elements;
 }
 
-/** The members of an object with their values' texts: in their order, also those that share a name. */
+/** The fields of an object with the text of their values, in order and including duplicates. */
 export function membersOf(object: string): [name: string, source: string][] {
   const members: [string, string][] = [];
   let at = behindSpace(object, behindSpace(object, 0) + 1);
@@ -97,12 +98,14 @@ export function membersOf(object: string): [name: string, source: string][] {
   return members;
 }
 
-/** Without the white space between its parts. */
+/** Removes the whitespace between tokens. */
 export function inOneLine(json: string): string {
   return /\s/.test(json) ? [...tokens(json)].join("") : json;
 }
 
-/** At least the first characters of it without the white space between its parts, or all of it where it is shorter. */
+/**
+ * At least the first `charsMin` characters without the whitespace between tokens, or all of them if there are fewer.
+ */
 export function beginningInOneLine(json: string, charsMin: number): string {
   let line = "";
   for (const token of tokens(json)) {
@@ -112,7 +115,10 @@ export function beginningInOneLine(json: string, charsMin: number): string {
   return line;
 }
 
-/** Over as many lines as it takes, laid out as `JSON.stringify(value, null, 2)` does; part by part, so that a large one costs no more than what is shown of it. */
+/**
+ * Formats as `JSON.stringify(value, null, 2)` does, but incrementally, so that a large value costs only as much as is
+ * displayed.
+ */
 export function* layoutOf(json: string): Generator<string> {
   let depth = 0;
   let before = "";

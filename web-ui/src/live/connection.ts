@@ -14,13 +14,13 @@ export type LinkState = "connecting" | "live" | "polling";
 
 export interface LinkStatus {
   state: LinkState;
-  /** When the server was last heard, by this page's clock; null before the first time. */
+  /** When the server last sent anything, by this page's clock; null if it never has. */
   heardMs: number | null;
-  /** Nothing has been heard for longer than the server is ever silent: what the page shows may be wrong by now. */
+  /** The server has been silent for longer than expected, so the page may be out of date. */
   isLost: boolean;
 }
 
-/** The part of a browser's WebSocket that is used, so that tests can hold the other end. */
+/** The subset of the browser's WebSocket that is used, so that tests can replace it. */
 export interface SocketLike {
   send(text: string): void;
   close(): void;
@@ -39,7 +39,7 @@ interface Subscription {
   channel: string;
   params: Record<string, unknown>;
   listener: Listener;
-  /** The sequence number that must come next; null while the snapshot is awaited. */
+  /** The expected next sequence number; null while waiting for the snapshot. */
   nextSeq: number | null;
   isOver: boolean;
 }
@@ -50,30 +50,30 @@ interface Frame {
   type?: string;
   data?: unknown;
   problem?: Problem;
-  /** Of a beat: the time until the next one. An older server does not say, and beats every 5 s. */
+  /** In a heartbeat, the time until the next one. An older server omits it, and sends one every 5 s. */
   everyMs?: number;
 }
 
 const RETRY_MS_MIN = 500;
 const RETRY_MS_MAX = 10_000;
-/** After so long without a frame the socket is given up, and another one is opened. */
+/** After this long without a frame, the socket is closed and a new one is opened. */
 const SILENCE_MS_MAX = 12_000;
-/** The connection counts as lost when the second beat is missing. */
+/** The connection counts as lost when a second heartbeat is missed. */
 const BEATS_MISSING = 2.5;
-/** So long after a socket has closed, a new one is open, or the connection is lost. */
+/** If no new socket is open this long after one has closed, the connection counts as lost. */
 const REOPENED_MS_MAX = 2_500;
-/** The first socket may take longer, as may everything while a page loads. */
+/** The first socket may take longer, because the page is still loading. */
 const OPENED_MS_MAX = 6_000;
-/** After a refusal that may pass by, such as that of a cluster without a leader, or of a topic that is being made. */
+/** The retry delay after a transient error, such as a cluster without a leader or a topic that is being created. */
 const ASK_AGAIN_MS = 2_000;
 const NOT_FOUND = 404;
-/** After so many failures in a row the page polls, while the socket is still retried. */
+/** After this many consecutive failures the page polls, while it keeps retrying the socket. */
 const FAILURES_UNTIL_POLLING = 2;
 
 /**
- * The one WebSocket of a tab. Any number of subscriptions share it; each is a snapshot and then numbered changes. A
- * number that is missing means that something was lost, and that subscription begins again under a new id, so that
- * what is still under way for the old one is passed over.
+ * The single WebSocket of a tab, shared by any number of subscriptions. Each receives a snapshot and then numbered
+ * changes. A missing number means that a frame was lost, so the subscription restarts under a new id, and frames in
+ * flight for the old id are ignored.
  */
 export class LiveConnection {
   private readonly subscriptions = new Map<string, Subscription>();
@@ -87,9 +87,9 @@ export class LiveConnection {
   private cancelDue: (() => void) | null = null;
   private current: LinkStatus = { state: "connecting", heardMs: null, isLost: false };
   private silenceMsMax = SILENCE_MS_MAX;
-  /** When something must have been heard again. */
+  /** The deadline for the next message from the server. */
   private dueMs = 0;
-  /** When it is looked whether it was. */
+  /** When the deadline is next checked. */
   private lookMs = 0;
 
   constructor(private readonly surroundings: Surroundings) {}
@@ -101,7 +101,7 @@ export class LiveConnection {
     this.connect();
   }
 
-  /** The gateway has answered a request besides the socket; the next one comes after that time. */
+  /** The gateway has responded to a polling request. The next request follows after the given time. */
   answered(untilNextMs: number): void {
     if (this.isOpen) return;
     const wasLost = this.current.isLost;
@@ -117,11 +117,11 @@ export class LiveConnection {
     return () => this.watchers.delete(watcher);
   };
 
-  /** Begins a subscription, now or as soon as there is a connection; the result ends it. */
+  /** Subscribes now, or as soon as there is a connection. Returns a function that unsubscribes. */
   subscribe(channel: string, params: Record<string, unknown>, listener: Listener): () => void {
     const subscription: Subscription = { channel, params, listener, nextSeq: null, isOver: false };
     let id = this.begin(subscription);
-    // The id changes after a gap, so look up the present one.
+    // The id changes after a gap, so look up the current one.
     return () => {
       subscription.isOver = true;
       for (const [known, each] of this.subscriptions) if (each === subscription) id = known;
@@ -129,7 +129,7 @@ export class LiveConnection {
     };
   }
 
-  /** Tries at once instead of after the wait, as when the browser is back on the network. */
+  /** Reconnects without waiting for the backoff, for example when the browser is back online. */
   retryNow(): void {
     if (this.socket !== null) return;
     this.cancelRetry?.();
@@ -180,7 +180,7 @@ export class LiveConnection {
     if (this.dueMs < this.lookMs && !this.current.isLost) this.watchDue();
   }
 
-  /** Looks again when something is due; goes on after the loss with the next sign of life. */
+  /** Checks again at the deadline. After the connection is lost, checking resumes with the next message. */
   private watchDue(): void {
     this.cancelDue?.();
     this.lookMs = this.dueMs;

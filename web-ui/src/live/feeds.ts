@@ -10,7 +10,7 @@ export type Channel = "overview" | "nodes" | "broker" | "topics" | "topic" | "gr
 
 const EVENTS_MAX = 2_000;
 
-/** Where a channel's data is also had by GET; what names a topic or a group goes into the path there. */
+/** The GET path of a channel's data. A topic or group name is part of the path. */
 export function pathOf(channel: Channel, params: Params): string {
   const { name, ...query } = params;
   const base =
@@ -22,7 +22,7 @@ export function pathOf(channel: Channel, params: Params): string {
   return text === "" ? base : `${base}?${text}`;
 }
 
-/** Joins names for the series channel. Commas in the names of groups are escaped. */
+/** Joins names for the series channel. Commas in group names are escaped. */
 export function seriesNames(names: string[]): string {
   return names.map((name) => name.replaceAll(",", "\\,")).join(",");
 }
@@ -38,8 +38,8 @@ interface Feed {
 }
 
 /**
- * Lets parts of a page that show the same thing share one subscription, and writes what comes into the query cache,
- * where a page finds it however it came.
+ * Lets components that show the same data share one subscription. Updates go to the query cache, so a page reads them
+ * the same way whether they were pushed or polled.
  */
 export class Feeds {
   private readonly feeds = new Map<string, Feed>();
@@ -55,7 +55,7 @@ export class Feeds {
     const name = JSON.stringify([channel, params]);
     const feed = this.feeds.get(name) ?? this.begin(channel, params);
     this.feeds.set(name, feed);
-    // The same function may be passed twice, so each user gets its own.
+    // The same function may be passed twice, so each subscriber gets its own wrapper.
     const user = (problem: Problem | null) => onProblem(problem);
     feed.users.add(user);
     if (feed.problem !== null) user(feed.problem);
@@ -123,7 +123,7 @@ function appended(channel: Channel, held: unknown, data: unknown): unknown {
   return { ...page, items: prependNew(page.items, data as ClusterEvent[], EVENTS_MAX) };
 }
 
-/** The browser as the connection's surroundings. */
+/** The connection's environment in a real browser. */
 export function browser(): Surroundings {
   return {
     open: () => openSocket("/ui/v1/live") as never,

@@ -1,4 +1,4 @@
-// How frames of the live connection change what the page holds.
+// Applies frames of the live connection to the page's data.
 
 export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
 
@@ -7,8 +7,7 @@ function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 /**
- * RFC 7396. Returns a new value; what the patch does not touch is shared with the old one, so that React sees at a
- * glance which parts of a page are the same.
+ * RFC 7396. Returns a new value that shares unchanged parts with the old one, so that React can skip them by identity.
  */
 export function mergePatch<T>(target: T, patch: unknown): T {
   if (!isObject(patch)) return patch as T;
@@ -32,8 +31,8 @@ interface NewestValues {
 }
 
 /**
- * Moves every series on to the new end, all by the same number of steps: one that has no value for a step has a hole
- * there, and one that begins now has holes before it.
+ * Advances every series to the new end by the same number of steps. A series without a value for a step gets a gap, and
+ * a new series gets gaps before its start.
  */
 export function appendSeries<T extends Rings>(rings: T, newest: NewestValues): T {
   const steps = Math.round((newest.endMs - rings.endMs) / rings.stepMs);
@@ -51,7 +50,7 @@ export function appendSeries<T extends Rings>(rings: T, newest: NewestValues): T
   return { ...rings, endMs: newest.endMs, series };
 }
 
-/** Puts what is new in front, without what is there already, and keeps the list within its bound. */
+/** Prepends the new items, skipping duplicates, and keeps the list within its limit. */
 export function prependNew<T extends { index: string }>(items: T[], appended: T[], itemsMax: number): T[] {
   const known = new Set(items.slice(0, appended.length + 100).map((item) => item.index));
   const fresh = appended.filter((item) => !known.has(item.index));

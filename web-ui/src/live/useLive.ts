@@ -21,7 +21,7 @@ export function useLinkStatus(): LinkStatus {
   return useSyncExternalStore(connection.watch, connection.status);
 }
 
-/** Whether the gateway is silent, so that what the page shows may be wrong by now. */
+/** Whether the gateway is unresponsive, so that the page may be out of date. */
 export function useIsLost(): boolean {
   const { connection } = useFeeds();
   return useSyncExternalStore(connection.watch, () => connection.status().isLost);
@@ -41,16 +41,16 @@ export interface Live<T> {
   data: T | undefined;
   problem: Problem | null;
   isPending: boolean;
-  /** What is shown was asked for with other parameters, and the answer to these is on its way. */
+  /** The displayed data is for earlier parameters, and the response for the current ones is pending. */
   isEarlier: boolean;
 }
 
-/** A list that is filtered or turned to another page keeps its rows until the new ones are there; a thing does not. */
+/** A list that is filtered or paged keeps its rows until the new ones arrive. A single resource does not. */
 const KEEPS_EARLIER: readonly Channel[] = ["topics", "groups", "broker", "series", "events"];
 
 /**
- * Something of the cluster as it is now: from the live connection while there is one, and by asking again and again
- * while there is none. What was shown before stays until the new answer is there.
+ * Current cluster data, from the live connection if there is one, and otherwise by polling. The previous data stays
+ * until the new response arrives.
  */
 export function useLive<T>(channel: Channel, params: Params = {}, options: { enabled?: boolean } = {}): Live<T> {
   const feeds = useFeeds();

@@ -15,8 +15,8 @@ export interface PagedRows<T> {
 }
 
 /**
- * A list of any length of which only the pages in sight are subscribed to. Pages that were seen before stay in the
- * cache, so scrolling back shows them at once.
+ * A list of any length that subscribes only to the visible pages. Earlier pages stay in the cache, so scrolling back
+ * shows them immediately.
  */
 export function usePagedRows<T>(channel: "topics" | "groups" | "broker", params: Params): PagedRows<T> {
   const cache = useQueryClient();
@@ -29,7 +29,7 @@ export function usePagedRows<T>(channel: "topics" | "groups" | "broker", params:
   const first = useLive<Paged<T>>(channel, page(firstPage));
   useLive<Paged<T>>(channel, page(lastPage), { enabled: lastPage !== firstPage });
 
-  // The rows of the previous search stay until the first page of the new one is there.
+  // The rows of the previous search stay until the first page of the new one arrives.
   if (asked !== shown && first.data !== undefined && !first.isEarlier) setShown(asked);
   const inForce = JSON.parse(shown) as Params;
   return {

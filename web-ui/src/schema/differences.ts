@@ -1,4 +1,4 @@
-// How two schemas differ: first as a person would say it, then line by line.
+// The differences between two schemas: first as readable descriptions, then line by line.
 import { diffLines } from "diff";
 import type { Language } from "../api/schemas";
 import { indented } from "../json/source";
@@ -7,13 +7,13 @@ import type { Field } from "./field";
 export interface Difference {
   kind: "added" | "removed" | "changed";
   path: string;
-  /** What is new or gone, or each change as before and after. */
+  /** The added or removed definition, or each change as before and after. */
   words: string[];
 }
 
 const isWithin = (path: string, outer: string) => outer !== "" && path.startsWith(outer) && ".[{".includes(path[outer.length] ?? " ");
 
-/** What is within something new or gone is not said again. */
+/** Fields nested in an added or removed field are not listed again. */
 const outermost = (fields: Field[]) => fields.filter((field) => !fields.some((other) => isWithin(field.path, other.path)));
 
 const inWords = (field: Field) => [field.type, field.presence].filter(Boolean).join(", ");
@@ -38,7 +38,7 @@ export function differences(before: Field[], after: Field[]): Difference[] {
   ];
 }
 
-/** JSON over several lines; what is not JSON stays as it is. */
+/** Pretty-prints JSON. Other text is unchanged. */
 export function readable(language: Language, text: string): string {
   if (language === "PROTOBUF") return text;
   try {
@@ -56,7 +56,7 @@ export interface Line {
 
 const CONTEXT_LINES = 3;
 
-/** The lines that differ, with some around them. */
+/** The lines that differ, with some context. */
 export function lineDifferences(before: string, after: string): Line[] {
   const lines = diffLines(`${before.trimEnd()}\n`, `${after.trimEnd()}\n`).flatMap(({ value, added, removed }) =>
     value

@@ -1,4 +1,4 @@
-// What a schema says of each field, in the same words for all languages: to be read, and to be compared.
+// Describes each field of a schema in one form for all schema languages, for display and comparison.
 import type { Language } from "../api/schemas";
 import { isJson } from "../decode/reading";
 import { elementsOf, membersOf } from "../json/source";
@@ -96,7 +96,7 @@ function avroWords(type: Json | undefined): string {
 
 const inBrackets = (words: string) => (words.includes(" or ") ? `(${words})` : words);
 
-/** Rules that stand behind the type, each with its value. */
+/** The constraints that are shown after the type, each with its value. */
 const RULES = ["format", "pattern", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "minLength", "maxLength", "minItems", "maxItems", "uniqueItems"];
 /** Limits the work on references that add no fields. */
 const STEPS_MAX = 50 * FIELDS_MAX;
@@ -114,7 +114,7 @@ function jsonFields(root: Json): Field[] {
   return walk.found;
 }
 
-/** What a reference within the schema points to; undefined without one. */
+/** The target of a reference within the schema; undefined if there is none. */
 export function target({ $ref }: JsonObject, root: Json): Json | undefined {
   if (typeof $ref !== "string" || !/^#(\/|$)/.test($ref)) return undefined;
   const steps = $ref.split("/").slice(1).map((step) => decodeURIComponent(step).replaceAll("~1", "/").replaceAll("~0", "~"));

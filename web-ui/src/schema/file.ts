@@ -20,7 +20,7 @@ function languageIn(name: string, text: string): Language {
   }
 }
 
-/** What a file has: a schema; or a request to the registry as it is kept for curl, in which the schema is a text. */
+/** Parses a file that contains a schema, or a saved registry request body in which the schema is a string. */
 export function draftIn(name: string, saved: string): Draft {
   const text = saved.replaceAll("\r\n", "\n").trimEnd();
   try {
@@ -30,7 +30,7 @@ export function draftIn(name: string, saved: string): Draft {
       return { schema: readable(schemaType, request.schema), schemaType, references: request.references ?? [] };
     }
   } catch {
-    // Protobuf, or JSON with a fault that the registry names.
+    // Protobuf, or invalid JSON, for which the registry reports the error.
   }
   return { schema: text, schemaType: languageIn(name.toLowerCase(), text), references: [] };
 }

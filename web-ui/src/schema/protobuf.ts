@@ -1,10 +1,10 @@
 import type { Field } from "./field";
 
 const COMMENT = /"(?:[^"\\\n]|\\.)*"|\/\/[^\n]*|\/\*[\s\S]*?\*\//g;
-/** A block that begins, one that ends, a field, or a value of an enum. */
+/** Matches the start of a block, the end of a block, a field, or an enum value. */
 const PART = /\b(message|enum|oneof|service|extend)\s+([\w.]+)\s*\{|\{|\}|\b(?:(optional|required|repeated)\s+)?(map\s*<[^>]*>|[\w.]+)\s+(\w+)\s*=\s*(\d+)[^;{}]*;|\b(\w+)\s*=\s*(-?\d+)[^;{}]*;/g;
 
-/** The fields of all messages of a file, each with its number, which is what records have in place of a name. */
+/** The fields of all messages in a file, each with its number, which records contain instead of a name. */
 export function protobufFields(text: string): Field[] {
   const plain = text.replace(COMMENT, (found) => (found.startsWith('"') ? '""' : " "));
   const fields: Field[] = [];

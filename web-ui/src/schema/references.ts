@@ -1,9 +1,9 @@
 import type { Reference } from "../api/schemas";
 
-/** A line for each, as the command line takes them: `io.example.Address=address-value:1`. */
+/** One reference per line, in the command line's format: `io.example.Address=address-value:1`. */
 export const writeReferences = (references: Reference[]): string => references.map(({ name, subject, version }) => `${name}=${subject}:${version}`).join("\n");
 
-/** Null when a line is no reference. */
+/** Null if a line is not a valid reference. */
 export function readReferences(text: string): Reference[] | null {
   const found = text
     .split("\n")

@@ -3,7 +3,7 @@ import type { Language } from "../api/schemas";
 import { isObject, type Json, type JsonObject, listOf, literal, parse, target } from "./fields";
 import { protobufFields } from "./protobuf";
 
-/** Ends recursion through required fields, and types that expand to millions of fields. */
+/** Limits recursion through required fields, and types that expand to millions of fields. */
 const STEPS_MAX = 2_000;
 const UUID = "123e4567-e89b-12d3-a456-426614174000";
 const ZERO = parse("0");

@@ -3,7 +3,7 @@ import { Shell } from "../app/Shell";
 import { SignIn } from "./SignIn";
 import { ANONYMOUS, returnToRememberedAddress, signInWord, useSession } from "./session";
 
-/** The dashboard for those who may see it; others sign in first. */
+/** Shows the dashboard to authorized users, and the sign-in form to others. */
 export function Gate() {
   const session = useSession();
   const mustSignIn = session.user == null || (session.user === ANONYMOUS && signInWord !== null);

@@ -11,7 +11,7 @@ function reason(failure: unknown): string {
   return failure.problem.status === UNAUTHORIZED ? "Incorrect user name or password." : failure.problem.detail;
 }
 
-/** Stands in place of the dashboard until a user has signed in. */
+/** Replaces the dashboard until a user has signed in. */
 export function SignIn({ session }: { session: Session }) {
   const [problem, setProblem] = useState<string | null>(signInWord === "refused" ? "The identity provider denied the sign-in. Try again, or contact your administrator." : null);
   const [isSending, setSending] = useState(false);
@@ -21,7 +21,7 @@ export function SignIn({ session }: { session: Session }) {
     setSending(true);
     try {
       await signIn(String(form.get("username")), String(form.get("password")));
-      // All that the page knows is of the time before.
+      // Reload, because all cached data predates the sign-in.
       location.replace(linkedAddress());
     } catch (failure) {
       setProblem(reason(failure));

@@ -2,7 +2,7 @@ import { Link } from "@tanstack/react-router";
 import { useAction } from "../api/useAction";
 import { ANONYMOUS, type Session, signOut } from "./session";
 
-/** The user's name with a way out; for a visitor without one, the way in. */
+/** The user's name and a sign-out button, or a way to sign in for an anonymous user. */
 export function WhoIsIt({ session }: { session: Session }) {
   const leaving = useAction(() => signOut().then(() => location.reload()));
   if (!session.isAsked) return null;

@@ -3,36 +3,36 @@ import { prefix } from "../api/gateway";
 import { getJson, problemOf, Refused, send } from "../api/http";
 import type { Maybe } from "../api/types";
 
-/** What can be done with a resource, under Kafka's names. */
+/** The operations on a resource, under Kafka's names. */
 export const OPERATIONS = ["ALL", "READ", "WRITE", "CREATE", "DELETE", "ALTER", "DESCRIBE", "CLUSTER_ACTION", "DESCRIBE_CONFIGS", "ALTER_CONFIGS", "IDEMPOTENT_WRITE", "CREATE_TOKENS", "DESCRIBE_TOKENS"] as const;
 export type Operation = (typeof OPERATIONS)[number];
 
 export interface Session {
-  /** Whether one must sign in here. */
+  /** Whether sign-in is required. */
   isAsked: boolean;
-  /** Whether one can do so at a provider of OpenID Connect. */
+  /** Whether sign-in through an OpenID Connect provider is available. */
   hasOpenId: boolean;
   user: Maybe<string>;
-  /** What the user may do with the cluster itself. */
+  /** The user's permissions on the cluster resource. */
   onCluster: Operation[];
   createsTopics: boolean;
   clusterId: Maybe<string>;
-  /** Whether the gateway knows workers of Kafka Connect; an older gateway does not say. */
+  /** Whether the gateway is configured with Kafka Connect workers. An older gateway omits it. */
   hasConnect?: boolean;
   /** Whether ACLs apply to the user, so that lists may omit resources. */
   isRestricted?: boolean;
 }
 
-/** A user who shows nothing, where that is enough. */
+/** The user without credentials, where none are required. */
 export const ANONYMOUS = "ANONYMOUS";
 
-/** As where no one is asked; so it looks until the gateway has answered. */
+/** The session without authentication, which is assumed until the gateway responds. */
 const OPEN: Session = { isAsked: false, hasOpenId: false, user: null, onCluster: [...OPERATIONS], createsTopics: true, clusterId: null };
 
-/** Why a user was sent to sign in: `refused` by the provider, or `now`. The router drops it from the address. */
+/** Why the user was sent to sign in: `refused` by the provider, or `now`. The router removes it from the URL. */
 export const signInWord = new URLSearchParams(location.search).get("sign-in");
 
-/** The address that the user opened, without the request to sign in. */
+/** The URL that the user opened, without the sign-in parameter. */
 export function linkedAddress(): string {
   const search = new URLSearchParams(location.search);
   if (!search.has("sign-in")) return location.pathname + location.search;
@@ -42,7 +42,7 @@ export function linkedAddress(): string {
 
 const RETURN_KEY = "taffrail.returnTo";
 
-/** The identity provider sends the browser back to the first page. */
+/** Needed because the identity provider redirects to the start page. */
 export const rememberAddress = (): void => sessionStorage.setItem(RETURN_KEY, linkedAddress());
 
 export function returnToRememberedAddress(): void {
@@ -55,17 +55,17 @@ const PATH = "/ui/v1/session";
 export const SESSION_KEY = ["session"];
 const STALE_MS = 60_000;
 
-/** Who uses this page, and what that user may do on the cluster. */
+/** The current user, and that user's permissions on the cluster. */
 export function useSession(): Session {
   return useQuery({ queryKey: SESSION_KEY, queryFn: ({ signal }) => getJson<Session>(PATH, signal), staleTime: STALE_MS }).data ?? OPEN;
 }
 
 export const mayOnCluster = (session: Session, operation: Operation): boolean => session.onCluster.includes(operation);
 
-/** Where the browser goes to sign in at the provider. */
+/** The URL that starts a sign-in at the provider. */
 export const openIdAddress = (): string => `${prefix}${PATH}/openid/provider`;
 
-/** Signs in; throws what was refused. The browser keeps the session, and no script sees it. */
+/** Signs in, or throws the rejection. The browser stores the session where scripts cannot read it. */
 export async function signIn(username: string, password: string): Promise<void> {
   const response = await fetch(prefix + PATH, { method: "POST", body: new URLSearchParams({ username, password }) });
   if (!response.ok) throw new Refused(await problemOf(response));

@@ -27,7 +27,7 @@ const columnsOf = (broker: number): Column<HostedReplica>[] => [
   { key: "isr", title: "In sync", cell: (row) => row.isr.join(", ") },
 ];
 
-/** The replicas on a broker, the largest first. */
+/** The replicas on a broker, largest first. */
 export function BrokerPartitions({ id }: { id: string }) {
   const [q, setQ] = useState("");
   const [sort, setSort] = useState<Sort>({ key: "size", order: "desc" });

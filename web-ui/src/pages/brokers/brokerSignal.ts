@@ -3,7 +3,7 @@ import type { Signal } from "../../design/Status";
 
 const SIGNALS: Record<BrokerState, Signal> = { up: "ok", draining: "warn", stopping: "warn", fenced: "bad" };
 
-/** The API says fenced, as Kafka does, for a broker that the controllers take for down. */
+/** Like Kafka, the API uses "fenced" for a broker that the controllers consider down. */
 export function brokerStateWords(state: BrokerState): string {
   return state === "fenced" ? "down (fenced)" : state;
 }

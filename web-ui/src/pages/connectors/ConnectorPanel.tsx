@@ -23,7 +23,7 @@ const EFFECTS: Record<ConnectorChange, { action: string; text: string }> = {
   RESTART_FAILED: { action: "Restart failed", text: "Only the failed connector or tasks restart. Running tasks are not affected." },
 };
 
-/** One connector: its tasks, what has failed and why, and what can be done. */
+/** One connector: its tasks, its failures and their causes, and its actions. */
 export function ConnectorPanel({ cluster, connector }: { cluster: ConnectCluster; connector: Connector }) {
   const cache = useQueryClient();
   const mayChange = mayOnCluster(useSession(), "ALTER");

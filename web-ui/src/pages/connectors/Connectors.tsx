@@ -22,7 +22,7 @@ const COLUMNS: Column<Connector>[] = [
   { key: "plugin", title: "Class", width: "minmax(200px, 1.4fr)", cell: (row) => <span className="soft" title={row.plugin}>{row.plugin.slice(row.plugin.lastIndexOf(".") + 1)}</span> },
 ];
 
-/** What the clusters of Kafka Connect do that this gateway is set to show. */
+/** The state of the Kafka Connect clusters that this gateway is configured to show. */
 export function Connectors() {
   const search = route.useSearch();
   const found = useQuery({ queryKey: CONNECTORS_KEY, queryFn: ({ signal }) => readConnectors(signal), refetchInterval: REFRESH_MS });

@@ -2,12 +2,12 @@ import type { ConnectCluster, Connector, ConnectorChange } from "../../api/conne
 import type { Signal } from "../../design/Status";
 import { type ShellCommand, taffrail } from "../../format/shell";
 
-// Kafka's words for the states of connectors and tasks.
+// Kafka's names for the states of connectors and tasks.
 const SIGNALS: Record<string, Signal> = { RUNNING: "ok", RESTARTING: "warn", UNASSIGNED: "warn", FAILED: "bad" };
 
 export const stateSignal = (state: string): Signal => SIGNALS[state] ?? "off";
 
-/** That of the part that is worst off. */
+/** The worst status among the connector and its tasks. */
 export function connectorSignal({ state, tasks }: Connector): Signal {
   const signals = [state, ...tasks.map((task) => task.state)].map(stateSignal);
   return (["bad", "warn"] as const).find((signal) => signals.includes(signal)) ?? stateSignal(state);
@@ -22,19 +22,19 @@ export function tasksWords({ tasks }: Pick<Connector, "tasks">): string {
 
 export interface Failure {
   part: string;
-  /** What the innermost cause says. */
+  /** The message of the root cause. */
   reason: string;
   trace: string;
 }
 
-/** The last line that names a cause, without the place in the code. */
+/** The last line that names a cause, without the stack frames. */
 export function reasonOf(trace: string): string {
   const messages = trace.split("\n").filter((line) => line.trim() !== "" && !/^\s+(at |\.\.\. \d+ )/.test(line));
   const cause = messages.findLast((line) => line.startsWith("Caused by: ")) ?? messages[0] ?? "unknown cause";
   return cause.replace(/^Caused by: /, "").replace(/^([\w$]+\.)+(?=[A-Z])/, "");
 }
 
-/** The connector itself and its tasks, as far as they have failed. */
+/** The failures of the connector and of its tasks. */
 export const failuresOf = ({ state, trace, tasks }: Connector): Failure[] =>
   [{ part: "The connector", state, trace }, ...tasks.map((task) => ({ part: `Task ${task.id}`, state: task.state, trace: task.trace }))]
     .filter((each) => each.state === "FAILED")
@@ -42,5 +42,5 @@ export const failuresOf = ({ state, trace, tasks }: Connector): Failure[] =>
 
 const WORDS: Record<ConnectorChange, string> = { PAUSE: "pause", RESUME: "resume", RESTART: "restart", RESTART_FAILED: "restart --failed" };
 
-/** The same change for the command line. */
+/** The equivalent command line. */
 export const changeCommand = ({ address }: Pick<ConnectCluster, "address">, connector: string, change: ConnectorChange): ShellCommand => taffrail(`connector ${WORDS[change]}`, [connector], { "--connect": address });

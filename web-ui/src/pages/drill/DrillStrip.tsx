@@ -5,7 +5,7 @@ import { stripOf } from "./strip";
 
 const HEIGHT = 44;
 
-/** A line for each record that came through, around the moment in which the leader moved. */
+/** A tick for each record that arrived around the time of the leader change. */
 export function DrillStrip({ report }: { report: DrillReport }) {
   const { fromMs, toMs, ticksMs, gap } = stripOf(report);
   const share = (ms: number) => (100 * (ms - fromMs)) / (toMs - fromMs);

@@ -11,7 +11,7 @@ import { milliseconds } from "../../format/times";
 import styles from "./Drill.module.css";
 import { DrillStrip } from "./DrillStrip";
 
-/** Tests a failover with the leader of the canary's topic, and shows the time without a record. */
+/** Tests a failover with the leader of the canary's topic, and shows the longest gap between records. */
 export function LeaderDrill({ onClose }: { onClose: () => void }) {
   const { run, result, problem, isRunning } = useAction(() => carryOut<DrillReport>(leaderDrill));
   const report = result ?? null;

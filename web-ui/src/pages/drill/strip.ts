@@ -1,4 +1,4 @@
-// The moment of a drill that is worth a look: the request, the longest time without a record, and some of the usual on both sides.
+// The relevant window of a drill: the request, the longest gap between records, and some normal traffic on both sides.
 import type { DrillReport } from "../../api/drill";
 
 const BEFORE_MS = 60;
@@ -8,7 +8,7 @@ const REST_SHARE = 0.25;
 export interface Strip {
   fromMs: number;
   toMs: number;
-  /** Of the records that came through in it. */
+  /** The arrival times of the records in the window. */
   ticksMs: number[];
   gap: { fromMs: number; toMs: number };
 }
@@ -21,7 +21,7 @@ export function stripOf({ arrivalsMs }: Pick<DrillReport, "arrivalsMs">): Strip 
   return { fromMs, toMs, ticksMs: arrivalsMs.filter((at) => at >= fromMs && at <= toMs), gap };
 }
 
-/** Between which two records the longest time lies that ended after the request. */
+/** The longest gap between two records that ended after the request. */
 function longestAfter(arrivalsMs: readonly number[]): Strip["gap"] {
   let longest = { fromMs: 0, toMs: 0 };
   for (let i = 1; i < arrivalsMs.length; i++) {

@@ -8,7 +8,7 @@ import styles from "./Events.module.css";
 import { KIND_NAMES, KindMark } from "./KindMark";
 import { toneOf } from "./lanes";
 
-/** Whatever a change was about, as `name value` pairs; a list as its members. */
+/** Formats the subject of a change as `name value` pairs, and a list as its elements. */
 export function inWords(value: unknown): string {
   if (value == null) return "none";
   if (Array.isArray(value)) return value.length === 0 ? "none" : value.map(String).join(", ");

@@ -11,7 +11,7 @@ import { toneOf } from "./lanes";
 
 const TICK_MS = 5_000;
 
-/** What happened last, in a line each; what came with it stands below a line that is opened. */
+/** The latest events, one per line. Expanding a line shows its related events. */
 export function EventList({ events, linesMax }: { events: ClusterEvent[]; linesMax: number }) {
   const nowMs = useNow(TICK_MS);
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());

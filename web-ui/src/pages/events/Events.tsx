@@ -154,7 +154,7 @@ export function Events() {
   );
 }
 
-/** The live head and what was read behind it; the head may have grown into what was read. */
+/** Joins the live head of the list with the older events that were fetched. The two may overlap. */
 export function joined(head: ClusterEvent[], older: ClusterEvent[]): ClusterEvent[] {
   const known = new Set(head.map((event) => event.index));
   return [...head, ...older.filter((event) => !known.has(event.index))];

@@ -12,7 +12,7 @@ export const KIND_NAMES: Record<EventKind, string> = {
   quorum: "Cluster",
 };
 
-/** A kind of event by shape and colour, small enough for a lane of the timeline. */
+/** Shows the kind of an event by shape and colour, small enough for a timeline lane. */
 export function KindMark({ kind, tone, size = 12 }: { kind: EventKind; tone?: "good" | "bad" | undefined; size?: number }) {
   return (
     <svg className={styles.mark} data-kind={kind} data-tone={tone} width={size} height={size} viewBox="-6 -6 12 12" role="img" aria-label={KIND_NAMES[kind] ?? kind}>

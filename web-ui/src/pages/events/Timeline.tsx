@@ -23,7 +23,7 @@ const TICK_PX = 110;
 const BRUSH_PX_MIN = 6;
 const DAY_MS = 86_400_000;
 
-/** A lane for each node and what happened on it, to the millisecond. Dragging over a stretch of time goes into it. */
+/** A lane of events for each node, to the millisecond. Dragging over a time range zooms in. */
 export function Timeline({ events, nodes, fromMs, toMs, selected, onSelect, onBrush }: TimelineProps) {
   const box = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(800);

@@ -1,7 +1,7 @@
 import type { ClusterEvent, EventKind } from "../../api/types";
 import { summaryOf } from "./summary";
 
-// An event's index is its entry in the cluster's log and, in the lowest bits, its number within that entry.
+// An event's index is its entry in the metadata log, with its number within that entry in the lowest bits.
 const NUMBER_BITS = 20n;
 
 /** The entry of the metadata log that an event belongs to. Events of one entry happened together. */
@@ -12,9 +12,9 @@ export function entryOf(index: string): string {
 /** A line of the list: the main event of an entry, or one of its other events below it. */
 export interface Line {
   event: ClusterEvent;
-  /** What happened in all, when the line has related events. */
+  /** A summary, if the line has related events. */
   text: string;
-  /** The entry of the oldest event: newer events may join the line, and it stays open. */
+  /** The entry of the oldest event, so that the line stays open when newer events join it. */
   entry: string;
   /** The number of related events; 0 for a related event itself. */
   more: number;
@@ -22,7 +22,7 @@ export interface Line {
   isBelow: boolean;
 }
 
-/** The node that went or came is why all the rest happened; else the first that was written. */
+/** The main event is the node that stopped or started, which caused the others, or else the first event written. */
 function mainOf(events: ClusterEvent[]): ClusterEvent {
   return events.findLast((event) => event.kind === "node") ?? events.at(-1)!;
 }

@@ -26,7 +26,7 @@ function ids(value: unknown): number[] {
   return Array.isArray(value) ? value.filter((each): each is number => typeof each === "number") : [];
 }
 
-/** Whether an event took something away from the cluster or gave it back; most do neither. */
+/** Whether an event degraded the cluster or restored it. Most do neither. */
 export function toneOf(event: Pick<ClusterEvent, "type" | "kind" | "before" | "after">): "good" | "bad" | undefined {
   if (event.type === "NODE_FENCED") return "bad";
   if (event.type === "NODE_UNFENCED") return "good";
@@ -35,7 +35,7 @@ export function toneOf(event: Pick<ClusterEvent, "type" | "kind" | "before" | "a
   return ids(field(event.after, "isr")).length < ids(field(event.before, "isr")).length ? "bad" : "good";
 }
 
-/** The lane that an event belongs to: the node it is about, or that gained or lost by it; else its kind's. */
+/** The lane of an event: the node that it concerns or affects, or else the lane of its kind. */
 export function laneOf(event: ClusterEvent): string {
   const node = NODE.exec(event.subject);
   if (node !== null) return `${node[1]!.charAt(0).toUpperCase()}${node[1]!.slice(1).toLowerCase()} ${node[2]}`;
@@ -56,7 +56,7 @@ export function laneOf(event: ClusterEvent): string {
   return LANE_OF_KIND[event.kind] ?? "Cluster";
 }
 
-/** Nodes first, in the order of their ids, then what has no node. Known nodes have a lane even when nothing happened. */
+/** Nodes first, by id, then the lanes without a node. Known nodes have a lane even if they have no events. */
 export function lanes(events: ClusterEvent[], nodes: string[]): Lane[] {
   const byName = new Map<string, ClusterEvent[]>(nodes.map((name) => [name, []]));
   for (const event of events) {
@@ -71,7 +71,7 @@ export function lanes(events: ClusterEvent[], nodes: string[]): Lane[] {
 
 const STEPS_MS = [1_000, 5_000, 15_000, 60_000, 300_000, 600_000, 900_000, 1_800_000, 3_600_000, 7_200_000, 21_600_000, 43_200_000, 86_400_000, 604_800_000];
 
-/** Round times between two, at most so many, on the hour and the minute of this time zone. */
+/** At most `ticksMax` round times in the range, aligned to the hours and minutes of the local time zone. */
 export function ticks(fromMs: number, toMs: number, ticksMax: number): number[] {
   const step = STEPS_MS.find((each) => (toMs - fromMs) / each <= ticksMax) ?? STEPS_MS.at(-1)!;
   const zoneMs = new Date(fromMs).getTimezoneOffset() * 60_000;

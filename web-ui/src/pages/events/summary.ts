@@ -1,6 +1,6 @@
 import type { ClusterEvent } from "../../api/types";
 
-// What happened at one moment, in a line: "Broker 2 went down; 31 partitions moved".
+// Summarizes simultaneous events in one line: "Broker 2 went down; 31 partitions moved".
 
 function field(value: unknown, name: string): unknown {
   return typeof value === "object" && value !== null ? (value as Record<string, unknown>)[name] : undefined;
@@ -12,13 +12,13 @@ const subjects = (events: ClusterEvent[]) => new Set(events.map((event) => event
 const isOffline = (event: ClusterEvent) => field(event.after, "leader") === -1;
 const hasMoved = (event: ClusterEvent) => event.kind === "election" && !isOffline(event) && field(event.before, "leader") !== field(event.after, "leader");
 
-/** The one broker that left the in-sync replicas of all, or joined them; null when there were several. */
+/** The single broker that left or joined the ISRs in all the events; null if there were several. */
 function brokerOf(events: ClusterEvent[], from: "before" | "after", to: "before" | "after"): unknown {
   const moved = new Set(events.flatMap((event) => ids(field(event[from], "isr")).filter((id) => !ids(field(event[to], "isr")).includes(id))));
   return moved.size === 1 ? [...moved][0] : null;
 }
 
-/** What came of a node's end or beginning, as far as it concerns users. */
+/** The user-visible consequences of a node stopping or starting. */
 function consequences(others: ClusterEvent[]): string[] {
   const moved = subjects(others.filter(hasMoved));
   const offline = subjects(others.filter((event) => event.kind === "election" && isOffline(event)));
@@ -30,7 +30,7 @@ function consequences(others: ClusterEvent[]): string[] {
   ];
 }
 
-/** Many changes of one kind, by what they have in common; null when that is too little. */
+/** Summarizes many changes of one kind by what they have in common; null if they have too little in common. */
 function alike(events: ClusterEvent[]): string | null {
   const partitions = count(subjects(events), "partition");
   if (events.every((event) => event.kind === "isr")) {
@@ -44,8 +44,8 @@ function alike(events: ClusterEvent[]): string | null {
 }
 
 /**
- * @param main the event that the others followed from
- * @param others that came with it
+ * @param main the event that caused the others
+ * @param others the related events
  */
 export function summaryOf(main: ClusterEvent, others: ClusterEvent[]): string {
   if (others.length === 0) return main.text;

@@ -21,7 +21,7 @@ const TOPIC = "greetings";
 const SAMPLE = JSON.stringify({ hello: "traced from the dashboard" }, null, 2);
 const SUGGESTED_MAX = 20;
 
-/** One record, sent from here, and each step that it takes until it is safe and read. */
+/** Sends one record from this page, and traces each step until it is durable and consumed. */
 export function Follow() {
   const { topic = TOPIC } = route.useSearch();
   const navigate = route.useNavigate();
@@ -124,7 +124,7 @@ function Before({ isUnderWay }: { isUnderWay: boolean }) {
   );
 }
 
-/** Where it went, and how soon it was safe. */
+/** Where the record was stored, and how soon it was durable. */
 function Summary({ followed: { journey, times } }: { followed: Followed }) {
   const readable = stepsOf(journey, times).find((step) => step.id === "readable");
   const hasMoved = journey.leaderNow.epoch !== journey.leader.epoch;

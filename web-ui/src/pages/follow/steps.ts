@@ -10,7 +10,7 @@ export interface Step {
   /** The node of the step: "Broker 2". */
   where: string;
   words: string;
-  /** The same when a clock was read as it happened; else it lies between them. Null when it was not seen. */
+  /** Equal for an exact time, and otherwise the range that contains it. Null if the step was not observed. */
   fromMs: number | null;
   toMs: number | null;
   /** The step that it waited for. */
@@ -19,9 +19,9 @@ export interface Step {
   meaning: string;
 }
 
-/** What the page's own clock said, in ms since it sent the record. */
+/** Times measured by the page's own clock, in ms since it sent the record. */
 export interface PageTimes {
-  /** When it heard that the gateway had sent it on. */
+  /** When the page learned that the gateway had forwarded the record. */
   toldMs: number | null;
   acknowledgedMs: number | null;
   arrivedMs: number | null;
@@ -35,13 +35,13 @@ const ASKED = "between two requests to the leader";
 const NOT_SEEN = "not observed during the trace";
 
 export interface Transport {
-  /** The request and the first word that came back, together: no clock tells them apart. */
+  /** The combined latency of the request and the first response, which no clock can separate. */
   bothMs: number;
-  /** What is taken for the request's part: half of it, or as much less as agrees with what came to a subscriber. */
+  /** The estimated latency of the request: half of the total, or less if the arrival at the subscriber requires it. */
   requestMs: number;
 }
 
-/** How long it was between page and gateway; null while that is not known. */
+/** The latency between the page and the gateway; null while it is unknown. */
 export function transport(journey: Journey, times: PageTimes): Transport | null {
   const at = (name: StageName) => journey.stages.find((stage) => stage.name === name);
   const sides = ([[times.toldMs, at("sent")?.toUs], [times.acknowledgedMs, at("acknowledged")?.toUs]] as const).flatMap(([pageMs, us]) => (pageMs === null || us == null ? [] : [pageMs - us / US_PER_MS]));
@@ -74,7 +74,7 @@ const AFTER: Record<StageName, string | null> = {
   acknowledged: "readable",
 };
 
-/** What is known of a step that was not seen: a leader that does not speak of it leaves that open. */
+/** Describes a step that was not observed. If the leader does not report it, its state is unknown. */
 function unseenWords({ standing, offset, isr }: Journey, name: StageName, broker: number | null | undefined): string {
   const end = standing == null || offset == null ? null : name === "synced" ? standing.syncedOffset : (standing.followers[String(broker)] ?? (String(broker) in standing.followers ? "0" : null));
   const isBehind = end !== null && BigInt(end) <= BigInt(offset!);
@@ -83,7 +83,7 @@ function unseenWords({ standing, offset, isr }: Journey, name: StageName, broker
   return `not replicated yet${isr.includes(broker!) ? "" : ": the replica is out of sync"}`;
 }
 
-/** Each step in the order in which they follow from each other. The gateway's clock begins when its request was there. */
+/** The steps in causal order. The gateway's clock starts when it receives the request. */
 export function stepsOf(journey: Journey, times: PageTimes): Step[] {
   const shiftMs = transport(journey, times)?.requestMs ?? 0;
   const onPage = (us: number | null | undefined) => (us == null ? null : us / US_PER_MS + shiftMs);
@@ -106,40 +106,40 @@ export function stepsOf(journey: Journey, times: PageTimes): Step[] {
   return steps;
 }
 
-/** The least and the most time between a step and the one that it depends on. */
+/** The minimum and maximum time between a step and the step that it depends on. */
 export function tookMs(step: Step, steps: Step[]): { leastMs: number; mostMs: number } | null {
   const before = steps.find((each) => each.id === step.after);
   if (before === undefined || step.fromMs === null || step.toMs === null || before.fromMs === null || before.toMs === null) return null;
   return { leastMs: Math.max(0, step.fromMs - before.toMs), mostMs: Math.max(0, step.toMs - before.fromMs) };
 }
 
-/** The end of the scale, at or above what there is; a quarter of it is a round number too. */
+/** The end of the scale, at or after the last step. A quarter of it is also a round number. */
 export function scaleEndMs(steps: Step[]): number {
   const lastMs = Math.max(0.5, ...steps.map((step) => step.toMs ?? 0));
   const power = 10 ** Math.floor(Math.log10(lastMs));
   return [1, 2, 4, 6, 8, 10].map((each) => each * power).find((each) => each >= lastMs) ?? 10 * power;
 }
 
-/** 0.184 → "0.18", 12.34 → "12.3", 250.2 → "250": as exact as such clocks are. */
+/** 0.184 → "0.18", 12.34 → "12.3", 250.2 → "250": about the precision of the clocks. */
 export function digits(ms: number): string {
   return ms < 10 ? ms.toFixed(2) : ms < 100 ? ms.toFixed(1) : ms.toFixed(0);
 }
 
-/** One time, or the two between which it lies. */
+/** Formats an exact time or a range. */
 export function spanWords(fromMs: number | null, toMs: number | null): string {
   if (fromMs === null || toMs === null) return "–";
   const [from, to] = [digits(fromMs), digits(toMs)];
   return from === to ? `${to} ms` : `${from} – ${to} ms`;
 }
 
-/** Why it went where it went. */
+/** Explains the choice of partition. */
 export function placementWords({ placement, partition }: Journey): string {
   if (placement.why === "key") return `Partition ${partition} was chosen by the key: hash ${placement.keyHash} modulo ${plural(placement.partitions, "partition")}`;
   if (placement.why === "asked") return `Partition ${partition} was set in the request`;
   return `Partition ${partition} was chosen by the gateway, because the record has no key`;
 }
 
-/** What an acknowledgement waits for, while it does. */
+/** Describes what a pending acknowledgement is waiting for. */
 export function waitingWords({ standing, isr, leader }: Journey): string {
   if (standing == null) return `The leader, broker ${leader.id}, is not responding.`;
   const end = BigInt(standing.endOffset);

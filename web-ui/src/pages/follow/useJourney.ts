@@ -5,9 +5,9 @@ import { tail } from "../../api/tail";
 import type { Problem } from "../../api/types";
 import type { PageTimes } from "./steps";
 
-/** The longest wait for the subscription; then the record is sent without it. */
+/** The maximum wait for the subscription, after which the record is sent without it. */
 const LISTEN_MS_MAX = 1_500;
-/** The longest wait for the record on the subscription. */
+/** The maximum wait for the record to arrive on the subscription. */
 const ARRIVES_MS_MAX = 10_000;
 
 export interface Followed {
@@ -24,7 +24,7 @@ export interface JourneyRun {
 
 interface Listener {
   isReady: boolean;
-  /** When each record came, by the page's clock. */
+  /** When each record arrived, by the page's clock. */
   cameAtMs: Map<string, number>;
   onRecord: () => void;
   end: () => void;
@@ -32,7 +32,7 @@ interface Listener {
 
 const nameOf = (partition: number, offset: number | string) => `${partition}@${offset}`;
 
-/** A socket as any subscriber has it, once it waits for what comes. */
+/** Opens an ordinary subscriber socket, and resolves once it is waiting for records. */
 function listen(topic: string): Promise<Listener> {
   return new Promise((resolve) => {
     const listener: Listener = { isReady: false, cameAtMs: new Map(), onRecord: () => undefined, end: () => undefined };

@@ -24,7 +24,7 @@ import { trend } from "./trend";
 
 const route = getRouteApi("/groups/$group");
 
-/** The sum of what is behind, exact however large. */
+/** The total lag, as an exact integer of any size. */
 export function totalLag(group: Pick<GroupDetail, "partitions">): bigint {
   return group.partitions.reduce((sum, each) => sum + BigInt(each.records ?? 0), 0n);
 }

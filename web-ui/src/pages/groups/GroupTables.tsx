@@ -32,7 +32,7 @@ function Reader({ row: { member, stuckSinceMs }, group, nowMs }: { row: GroupPar
   );
 }
 
-/** Where the group is in each partition, and how far behind. */
+/** The group's offset and lag in each partition. */
 export function GroupPositions({ group }: { group: GroupDetail }) {
   const [sort, setSort] = useState<Sort>({ key: "records", order: "desc" });
   const nowMs = useNow(TICK_MS);

@@ -20,7 +20,7 @@ const TARGETS: { value: Target; name: string; hint: string; example: string }[] 
   { value: "group", name: "Offsets of another group", hint: "Group", example: "billing" },
 ];
 
-/** The public API's word for a target (docs/reference/admin-api.md); null while it is not whole. */
+/** The public API's value for a reset target (docs/reference/admin-api.md); null while the input is incomplete. */
 export function resetWord(target: Target, detail: string, nowMs: number): string | null {
   const text = detail.trim();
   switch (target) {
@@ -48,7 +48,7 @@ const COLUMNS: Column<OffsetChange>[] = [
   { key: "lag", title: "New lag", width: "minmax(90px, 1fr)", numeric: true, cell: (change) => grouped(change.lag_after) },
 ];
 
-/** Moves a group's offsets. The server says what would become of each partition before anything is sent. */
+/** Resets a group's offsets. The server previews the result for each partition before anything is changed. */
 export function ResetOffsets({ group, clusterId, onClose }: { group: GroupDetail; clusterId: string | undefined; onClose: () => void }) {
   const topics = [...new Set(group.partitions.map((each) => each.topic))].toSorted();
   const [target, setTarget] = useState<Target>("earliest");

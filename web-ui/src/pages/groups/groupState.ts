@@ -1,6 +1,6 @@
 import type { Signal } from "../../design/Status";
 
-// Kafka's words for the state of a group, of both protocols, however they are written.
+// Kafka's group states in both protocols, regardless of spelling.
 const STATES: Record<string, { signal: Signal; words: string }> = {
   stable: { signal: "ok", words: "stable" },
   empty: { signal: "off", words: "no consumers" },

@@ -1,10 +1,10 @@
 const WINDOW_MS = 5 * 60_000;
-/** A change of less than this share is swaying. */
+/** A change of less than this fraction is noise. */
 const STEADY_SHARE = 0.15;
 
 const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** Whether a group catches up, in words: the mean of the window's last third against that of its first. */
+/** Describes whether a group is catching up, by comparing the means of the window's last and first thirds. */
 export function trend(values: readonly (number | null)[], stepMs: number): string {
   const known = values.slice(-Math.ceil(WINDOW_MS / stepMs)).filter((value): value is number => value != null);
   if (known.length < 6) return "–";

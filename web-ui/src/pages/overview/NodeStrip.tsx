@@ -11,7 +11,7 @@ import { throughputWords } from "../brokers/throughput";
 import { usedDisk } from "../brokers/usedDisk";
 import styles from "./Overview.module.css";
 
-/** Every node of the cluster in a cell: brokers first, since they keep the records. */
+/** A cell for every node of the cluster. Brokers come first, because they store the records. */
 export function NodeStrip({ overview, nodes: live }: { overview: Overview; nodes: Live<Nodes> }) {
   const nodes = live.data;
   const { counts, quorum } = overview;

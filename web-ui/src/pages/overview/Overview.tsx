@@ -20,7 +20,7 @@ import { RecentAlerts } from "./RecentAlerts";
 const route = getRouteApi("/");
 const NAMES = "records_in,bytes_in,bytes_out,worst_lag_seconds";
 
-/** As on the page of events, which is then there at once. */
+/** The same parameters as on the events page, so that it opens from the cache. */
 const EVENTS = { limit: 200 };
 
 /** The heading of the page, with the number of problems. */
@@ -116,7 +116,7 @@ export function Overview() {
   );
 }
 
-/** The history leaves out abandoned groups, which the panel of the same name lists. */
+/** The history omits abandoned groups, which the panel of the same name lists. */
 function highest(values: (number | null | undefined)[]): number | null {
   const known = values.filter((value) => value != null);
   return known.length === 0 ? null : Math.max(...known);

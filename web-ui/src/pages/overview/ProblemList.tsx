@@ -7,13 +7,13 @@ import styles from "./ProblemList.module.css";
 
 const TICK_MS = 60_000;
 
-/** "22:24", with the date when that is not today's. */
+/** "22:24", with the date unless it is today. */
 export function sinceWords(sinceMs: number, nowMs: number): string {
   const time = clock(sinceMs).slice(0, 5);
   return day(sinceMs) === day(nowMs) ? time : `${day(sinceMs)} ${time}`;
 }
 
-/** Each problem in a line of its own: what, since when, what it means, what to do, and the page that helps. */
+/** One line per problem: its description, start time, impact, remedy, and a link to the relevant page. */
 export function ProblemList({ problems, isLinked = true }: { problems: HealthProblem[]; isLinked?: boolean }) {
   const nowMs = useNow(TICK_MS);
   return (

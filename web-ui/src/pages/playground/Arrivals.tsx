@@ -15,7 +15,7 @@ const EARLIER = "-5";
 
 const words = (record: StoredRecord, part: "key" | "value") => preview(read(viewOf(record, part), PLAIN.auto));
 
-/** The newest records of a topic, as its socket brings them. */
+/** The newest records of a topic, as they arrive on its socket. */
 export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boolean; onSeen: (record: StoredRecord) => void }) {
   const [records, setRecords] = useState<StoredRecord[]>([]);
   const [state, setState] = useState<TailState>("connecting");
@@ -24,7 +24,7 @@ export function Arrivals({ topic, isMade, onSeen }: { topic: string; isMade: boo
     tell.current = onSeen;
   });
   const topics = useLive<Paged<Topic>>("topics", { q: topic });
-  // The socket of a missing topic is refused.
+  // A socket for a missing topic is rejected.
   const isThere = isMade || topics.data?.items.some(({ name }) => name === topic) === true;
   useEffect(() => {
     if (!isThere) return undefined;

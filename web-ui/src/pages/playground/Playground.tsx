@@ -21,7 +21,7 @@ function sample(number: number): string {
   return JSON.stringify({ hello: NAMES[(number - 1) % NAMES.length], number }, null, 2);
 }
 
-/** Produce and consume on the public API, with each request in the words of three languages. */
+/** Produces and consumes through the public API, and shows each request in three languages. */
 export function Playground() {
   const { topic = TOPIC } = route.useSearch();
   const navigate = route.useNavigate();
@@ -30,7 +30,7 @@ export function Playground() {
   const [sent, setSent] = useState<Produced | null>(null);
   const [sentCount, setSentCount] = useState(0);
   const [arrived, setArrived] = useState<StoredRecord | null>(null);
-  // The record may arrive before the answer to its request does.
+  // The record may arrive before the response to its request.
   const isSeen = sent !== null && arrived?.partition === sent.partition && arrived.offset >= sent.offset;
 
   const onSent = (answer: Produced) => {

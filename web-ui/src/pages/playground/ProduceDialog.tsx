@@ -12,7 +12,10 @@ import { type Draft, draftOf, NO_RECORD, text } from "./draft";
 import { ProduceForm } from "./ProduceForm";
 import { SchemaHint } from "./SchemaHint";
 
-/** Produces to a topic from its page. @param again the record that the form begins with */
+/**
+ * Produces to a topic from its page.
+ * @param again the record that prefills the form
+ */
 export function ProduceDialog({ topic, again, onClose }: { topic: string; again?: StoredRecord | undefined; onClose: () => void }) {
   const cache = useQueryClient();
   useClosedByNavigation(onClose);
@@ -21,7 +24,7 @@ export function ProduceDialog({ topic, again, onClose }: { topic: string; again?
     (part) => again?.[part] != null && (part === "key" ? again.decodedKey : again.decodedValue) === null && subjects.data?.some(({ subject }) => subject === `${topic}-${part}`),
   );
   const [draft, setDraft] = useState(() => (again === undefined ? NO_RECORD : draftOf(again)));
-  // Another key belongs in its own partition, not in that of the original record.
+  // A different key belongs in its own partition, not in that of the original record.
   const change = (next: Draft) => setDraft(next.key !== draft.key && next.partition === String(again?.partition) ? { ...next, partition: "" } : next);
   return (
     <Dialog title={again === undefined ? `Produce to ${topic}` : `Produce again: partition ${again.partition}, offset ${again.offset}`} open onClose={onClose} wide footer={<Button onClick={onClose}>Close</Button>}>

@@ -11,7 +11,7 @@ import styles from "./Playground.module.css";
 import { type Language, LANGUAGE_NAMES, requestSnippet } from "./snippets";
 
 const KIND_NAMES: Record<Kind, string> = { text: "text", int: "int (4 bytes)", long: "long (8 bytes)", base64: "base64", schema: "JSON with its schema" };
-/** A field of a page becomes slow with more. */
+/** An input field becomes slow with more text. */
 const EDITED_CHARS_MAX = 100_000;
 const SHOWN_CHARS_MAX = 4_000;
 
@@ -21,9 +21,9 @@ interface ProduceFormProps {
   onDraft: (draft: Draft) => void;
   onSent: (answer: Produced) => void;
   language: Language;
-  /** Stands before the key. */
+  /** Rendered before the key. */
   children?: ReactNode;
-  /** Stands behind the words about the record that was sent. */
+  /** Rendered after the confirmation of the sent record. */
   after?: (answer: Produced) => ReactNode;
   isOpen?: boolean;
 }
@@ -96,7 +96,7 @@ interface PartFieldProps {
   isLong?: boolean;
 }
 
-/** A text and how it becomes bytes. */
+/** A text field and its encoding. */
 function PartField({ label, part, onChange, placeholder, isLong = false }: PartFieldProps) {
   const [isEdited, setEdited] = useState(false);
   const fault = faultOf(part);

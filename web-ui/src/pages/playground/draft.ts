@@ -5,7 +5,7 @@ import { fromBase64, textOf, toBase64 } from "../../decode/bytes";
 import { isJson } from "../../decode/reading";
 import { inOneLine } from "../../json/source";
 
-/** How a field's text becomes bytes. */
+/** The encodings of a field's text. */
 export const KINDS = ["text", "int", "long", "base64"] as const;
 /** `schema` is JSON that the gateway encodes with the schema of the original record. */
 export type Kind = (typeof KINDS)[number] | "schema";
@@ -13,7 +13,7 @@ export type Kind = (typeof KINDS)[number] | "schema";
 export interface Part {
   kind: Kind;
   text: string;
-  /** Of a key or a value that was stored with a schema. */
+  /** Set for a key or a value that was stored with a schema. */
   original?: { bytes: StoredBytes; decoded: Decoded };
 }
 
@@ -26,12 +26,12 @@ export interface HeaderDraft {
 }
 
 export interface Draft {
-  /** An empty text is no key, and base64 without a character an empty one. */
+  /** Empty text means no key, and empty base64 means an empty key. */
   key: Part;
   /** Null for a tombstone. */
   value: Part | null;
   headers: HeaderDraft[];
-  /** Empty where the key decides. */
+  /** Empty if the key determines the partition. */
   partition: string;
 }
 
@@ -39,7 +39,7 @@ export const text = (words: string): Part => ({ kind: "text", text: words });
 
 export const NO_RECORD: Draft = { key: text(""), value: text(""), headers: [], partition: "" };
 
-/** Fields of a page change carriage returns, and a field of one line drops line feeds. */
+/** Form fields alter carriage returns, and a single-line field drops line feeds. */
 const changesInField = (words: string, isLine: boolean) => words.includes("\r") || words.includes("\0") || (isLine && words.includes("\n"));
 
 function partOf(bytes: StoredBytes | null, isLine: boolean, decoded: Decoded | null = null): Part | null {
@@ -49,7 +49,7 @@ function partOf(bytes: StoredBytes | null, isLine: boolean, decoded: Decoded | n
   return words === null || changesInField(words, isLine) ? { kind: "base64", text: bytes.base64 } : text(words);
 }
 
-/** The same record again. */
+/** A draft that reproduces the record. */
 export function draftOf(record: StoredRecord): Draft {
   const key = partOf(record.key, true, record.decodedKey);
   return {
@@ -63,7 +63,7 @@ export function draftOf(record: StoredRecord): Draft {
 const LIMITS = { int: [-(2n ** 31n), 2n ** 31n - 1n], long: [-(2n ** 63n), 2n ** 63n - 1n] } as const;
 const BYTES = { int: 4, long: 8 } as const;
 
-/** What is wrong with a part, in words; null when it can be sent. */
+/** The validation error of a part; null if it can be sent. */
 export function faultOf({ kind, text: words }: Part): string | null {
   if (kind === "text") return null;
   if (kind === "schema") return isJson(words) ? null : "Enter valid JSON.";
@@ -83,7 +83,7 @@ function numberBytes(kind: "int" | "long", words: string): Uint8Array {
   return bytes;
 }
 
-/** Encoding the decoded view again need not give the stored bytes, so only an edited part is encoded. */
+/** Re-encoding the decoded view may not reproduce the stored bytes, so only an edited part is encoded. */
 const isEdited = ({ text: words, original }: Part) => original !== undefined && words !== inOneLine(original.decoded.json);
 
 const schemaParameter = (name: string, part: Part | null) => (part?.kind === "schema" && isEdited(part) ? `&${name}_schema_id=${part.original!.decoded.schemaId}` : "");
@@ -95,17 +95,20 @@ function jsonOf(part: Part | null): string {
   return `{"base64":"${part.kind === "base64" ? part.text.replace(/\s/g, "") : toBase64(numberBytes(part.kind, part.text))}"}`;
 }
 
-/** Typed JSON travels in a string. Without this field, a schema that accepts strings would store it as one. */
+/** Typed JSON is sent as a string. Without this field, a schema that accepts strings would store it as one. */
 const formatOf = (name: string, part: Part | null) =>
   part !== null && (part.kind === "text" || (part.kind === "schema" && isEdited(part))) && isJson(part.text) ? [`"${name}_format":"string"`] : [];
 
-/** A header of HTTP has such characters, and no spaces at its ends. */
+/** A valid HTTP header value: printable ASCII without leading or trailing spaces. */
 export const FITS_A_HEADER = /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/;
 
-/** Above this a shell takes a value only from its input, which adds a line end: harmless behind an object, and wrong in a text. */
+/**
+ * Above this size, a shell can pass a value only on standard input, which appends a newline. That is harmless after a
+ * JSON object, but would alter a plain value.
+ */
 const PLAIN_CHARS_MAX = 100_000;
 
-/** The short request where it says everything, and otherwise the record as an object. */
+/** Uses the short request form if it can express the record, and otherwise a JSON envelope. */
 export function requestOf(topic: string, { key, value, headers, partition }: Draft): ProduceRequest {
   const path = `/topics/${encodeURIComponent(topic)}/records`;
   const place = partition.trim();

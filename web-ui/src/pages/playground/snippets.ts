@@ -1,4 +1,4 @@
-// The same request in the words of three languages, each complete: pasted into a file it runs.
+// The same request in three languages. Each snippet is a complete program.
 import { keyHeader, type ProduceRequest } from "../../api/produce";
 import { curlData, shellCommand, shellWord, taffrail } from "../../format/shell";
 import { FITS_A_HEADER } from "./draft";
@@ -14,20 +14,22 @@ export interface Produce {
   value: string;
 }
 
-/** JSON strings are valid in JavaScript, and in Python except for single surrogates. */
+/** JSON strings are valid in JavaScript, and in Python except for unpaired surrogates. */
 const quoted = (text: string) => JSON.stringify(text);
 
-/** The record on our own command line. */
+/** The `taffrail` command that produces the record. */
 export function cliSnippet({ topic, key, value }: Omit<Produce, "origin">): string {
   return taffrail("produce", [topic, value], { "-k": key === "" ? null : key });
 }
 
-/** @param path another door that takes records in the same way */
+/**
+ * @param path another endpoint that accepts records in the same way
+ */
 export function produceSnippet(language: Language, { origin, topic, key, value }: Produce, path = `/topics/${encodeURIComponent(topic)}/records`): string {
   return requestSnippet(language, origin, { path, headers: FITS_A_HEADER.test(key) ? { "Kafka-Key": key } : keyHeader(key), body: value });
 }
 
-/** A shell takes no longer word than this on a command line. */
+/** The maximum length of one argument on a shell command line. */
 const WORD_BYTES_MAX = 100_000;
 
 export function requestSnippet(language: Language, origin: string, { path, headers, body }: ProduceRequest): string {

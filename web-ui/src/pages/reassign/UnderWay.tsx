@@ -16,7 +16,7 @@ import styles from "./Reassign.module.css";
 const POLL_MS = 2_000;
 const VIRTUAL_FROM = 20;
 
-/** Every reassignment of the cluster that is not through, and how much its new replicas lack. */
+/** Every reassignment in progress, and the lag of its new replicas. */
 export function UnderWay({ clusterId }: { clusterId: string }) {
   const found = useQuery({ queryKey: ["reassignments", clusterId], queryFn: () => reassignments(clusterId), refetchInterval: POLL_MS });
   const [cancelled, setCancelled] = useState<Reassignment | null>(null);
@@ -61,7 +61,7 @@ export function UnderWay({ clusterId }: { clusterId: string }) {
   );
 }
 
-/** How far the slowest new replica is, of what the leader has. */
+/** The progress of the slowest new replica, relative to the leader. */
 function Progress({ move }: { move: Reassignment }) {
   const topic = useLive<TopicDetail>("topic", { name: move.topic_name });
   const partition = topic.data?.partitionsById[move.partition_id];

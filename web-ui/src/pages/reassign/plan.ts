@@ -2,9 +2,9 @@ import type { Move } from "../../api/admin";
 import type { BrokerNode, Partition } from "../../api/types";
 
 export interface Goal {
-  /** How many replicas each partition shall have. */
+  /** The target number of replicas per partition. */
   replicas: number;
-  /** Brokers that shall keep nothing of the topic. */
+  /** Brokers that must hold no replica of the topic. */
   without: number[];
 }
 
@@ -14,15 +14,15 @@ export interface PlannedMove {
   after: number[];
   added: number[];
   removed: number[];
-  /** What the added replicas have to fetch, in bytes. */
+  /** The bytes that the added replicas must fetch. */
   bytes: number;
 }
 
 type Brokers = Record<string, Pick<BrokerNode, "rack" | "replicas" | "state">>;
 
 /**
- * Where the replicas of a topic shall be: as many as wanted, none on the brokers to leave, as even as can be and over
- * as many racks as there are, with as little as possible moved. Whoever is up now may be chosen.
+ * Plans the replicas of a topic: the requested number, none on excluded brokers, spread evenly over brokers and racks,
+ * with as few moves as possible. Any broker that is currently up may be chosen.
  */
 export function plan(partitions: Record<string, Partition>, brokers: Brokers, goal: Goal): PlannedMove[] {
   const usable = Object.keys(brokers)
@@ -52,7 +52,10 @@ export function plan(partitions: Record<string, Partition>, brokers: Brokers, go
   return all.map(({ id, partition }) => moveOf(id, partition, after.get(id)!)).filter((move) => move.before.join() !== move.after.join());
 }
 
-/** A rack that the partition is not in yet comes first, then the broker with the least of this topic, then of all. */
+/**
+ * Prefers a rack that the partition is not in yet, then the broker with the fewest replicas of this topic, then with
+ * the fewest overall.
+ */
 function best(candidates: number[], replicas: number[], brokers: Brokers, load: Map<number, number>): number {
   const racks = new Set(replicas.map((id) => brokers[id]?.rack));
   const rank = (id: number) => [racks.has(brokers[id]!.rack) ? 1 : 0, load.get(id)!, brokers[id]!.replicas, id] as const;
@@ -62,7 +65,10 @@ function best(candidates: number[], replicas: number[], brokers: Brokers, load: 
   })[0]!;
 }
 
-/** Moves single replicas from the fullest broker to the emptiest while the difference is above one and the racks allow it. */
+/**
+ * Moves one replica at a time from the fullest broker to the emptiest, while the difference is above one and the racks
+ * allow it.
+ */
 function evenOut(after: Map<number, number[]>, usable: number[], brokers: Brokers, load: Map<number, number>): void {
   for (let round = after.size * usable.length; round > 0; round -= 1) {
     const byLoad = usable.toSorted((left, right) => load.get(left)! - load.get(right)! || left - right);
@@ -84,7 +90,10 @@ function movable(after: Map<number, number[]>, from: number, to: number, brokers
   return undefined;
 }
 
-/** The first replica is the preferred leader. A broker above its share gives the first place to another replica. */
+/**
+ * The first replica is the preferred leader. A broker that leads more than its share yields that position to another
+ * replica.
+ */
 function spreadLeaders(after: Map<number, number[]>, brokerCount: number): void {
   const share = Math.ceil(after.size / brokerCount);
   const leads = new Map<number, number>();

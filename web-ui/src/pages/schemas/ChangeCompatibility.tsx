@@ -8,7 +8,7 @@ import { levelWords } from "./levels";
 
 type Choice = Level | "default";
 
-/** What the next versions of a subject must be compatible with. */
+/** Changes the compatibility level of a subject. */
 export function ChangeCompatibility({ subject, onClose }: { subject: Subject; onClose: () => void }) {
   const cache = useQueryClient();
   const [choice, setChoice] = useState<Choice>(subject.compatibility);

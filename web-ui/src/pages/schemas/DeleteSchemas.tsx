@@ -6,7 +6,7 @@ import { Confirm } from "../../design/Confirm";
 import { Field, Select } from "../../design/Controls";
 import { taffrail } from "../../format/shell";
 
-/** Deletes versions. Those that are deleted already can go for good, which their records notice. */
+/** Deletes versions. Soft-deleted versions can be deleted permanently, which affects the records that use them. */
 export function DeleteSchemas({ name, versions, onClose }: { name: string; versions: SchemaVersion[]; onClose: () => void }) {
   const cache = useQueryClient();
   const navigate = useNavigate();
@@ -30,7 +30,7 @@ export function DeleteSchemas({ name, versions, onClose }: { name: string; versi
       command={taffrail("schema delete", [name], { "--version": version, "--permanent": isPermanent })}
       onDone={() => {
         const refresh = () => cache.invalidateQueries({ queryKey: SCHEMAS_KEY });
-        // This page would ask for what is gone.
+        // Otherwise this page would request the deleted subject.
         if (isAll) void navigate({ to: "/schemas" }).then(refresh);
         else void refresh();
       }}

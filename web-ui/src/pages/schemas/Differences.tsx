@@ -11,7 +11,7 @@ export interface Side {
   text: string;
 }
 
-/** What changes from one schema to another: field by field, and behind it line by line. */
+/** The differences between two schemas: by field, and then by line. */
 export function Differences({ before, after }: { before: Side; after: Side }) {
   const [old, now] = [fieldsOf(before.language, before.text), fieldsOf(after.language, after.text)];
   const found = old === null || now === null ? [] : differences(old, now);

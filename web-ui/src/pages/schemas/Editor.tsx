@@ -21,14 +21,14 @@ const ROWS = 26;
 interface EditorProps {
   subject: Subject;
   latest: SchemaVersion | undefined;
-  /** Whose records can show a schema; null without one. */
+  /** The topic whose records a schema can be inferred from; null if there is none. */
   topic: string | null;
-  /** Whether to begin with what the records show. */
+  /** Whether to start with a schema inferred from the records. */
   infers: boolean;
   mayRegister: boolean;
 }
 
-/** A new version: each change is checked at once, and registered on request. */
+/** Edits a new version. Each change is validated immediately, and the version is registered on request. */
 export function Editor({ subject, latest, topic, infers, mayRegister }: EditorProps) {
   const cache = useQueryClient();
   const navigate = useNavigate();

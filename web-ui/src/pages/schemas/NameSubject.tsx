@@ -7,7 +7,7 @@ import { useLive } from "../../live/useLive";
 
 const OFFERED = 20;
 
-/** Asks what the schema is for; its text comes on the next page. */
+/** Prompts for the subject name. The schema is entered on the next page. */
 export function NameSubject({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState("");
   const navigate = useNavigate();

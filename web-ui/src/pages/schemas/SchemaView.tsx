@@ -12,7 +12,7 @@ import styles from "./Schemas.module.css";
 type View = "Fields" | "Text";
 const VIEWS: readonly View[] = ["Fields", "Text"];
 
-/** What stands beside the type says something else in each language. */
+/** The column next to the type has a different meaning in each schema language. */
 const PRESENCE: Record<Language, { title: string; hint: string }> = {
   AVRO: { title: "Default", hint: "the value that readers use when a record lacks the field" },
   JSON: { title: "Required", hint: "whether every record must contain the field" },

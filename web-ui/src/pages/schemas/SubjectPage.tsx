@@ -22,7 +22,7 @@ import { Users } from "./Users";
 const route = getRouteApi("/schemas/$subject");
 const TICK_MS = 10_000;
 
-/** The versions of one schema; or the editor for the next one, which is also where a new subject begins. */
+/** The versions of a subject, or the editor for its next version, which also creates a new subject. */
 export function SubjectPage() {
   const { subject: name } = route.useParams();
   const { edit, infer } = route.useSearch();

@@ -6,7 +6,7 @@ import { Panel } from "../../design/Panel";
 import { Failure } from "../../design/Pending";
 import styles from "./Schemas.module.css";
 
-/** Who uses a version: schemas that refer to it, and the consumer groups of its topic. */
+/** The users of a version: schemas that refer to it, and the consumer groups of its topic. */
 export function Users({ subject, version, topic }: { subject: string; version: SchemaVersion; topic: TopicDetail | undefined }) {
   const users = useQuery({ queryKey: [...SCHEMAS_KEY, "users", subject, version.version], queryFn: ({ signal }) => readUsers(subject, version.version, signal) });
   const groups = Object.keys(topic?.groups ?? {}).toSorted();

@@ -6,7 +6,7 @@ import styles from "./Schemas.module.css";
 
 interface VerdictProps {
   subject: Subject;
-  /** The version that says the same; null for none. */
+  /** The existing version that is identical; null if there is none. */
   known: number | null;
   isEmpty: boolean;
   isPending: boolean;
@@ -14,15 +14,15 @@ interface VerdictProps {
   objections: string[] | undefined;
 }
 
-/** The mode in which a subject takes new schemas. */
+/** The mode in which a subject accepts new schemas. */
 export const WRITABLE = "READWRITE";
 
 const INVALID = 422;
 
-/** What the registry adds to its reasons for programs. */
+/** The machine-readable details that the registry appends to its reasons. */
 const FOR_PROGRAMS = /^(oldSchemaVersion|oldSchema|compatibility): /;
 
-/** Whether a draft could be registered, and why not. */
+/** Shows whether a draft could be registered, and if not, why. */
 export function Verdict({ subject, known, isEmpty, isPending, error, objections }: VerdictProps) {
   const rule = `Compatibility ${subject.compatibility}: ${levelWords(subject.compatibility)}.`;
   if (subject.mode !== WRITABLE) return <Status signal="warn">Schemas cannot be registered: the subject's mode is {subject.mode}</Status>;

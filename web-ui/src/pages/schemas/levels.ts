@@ -1,6 +1,6 @@
 import type { Level } from "../../api/schemas";
 
-/** What a level demands of a new version. */
+/** Describes what a level requires of a new version. */
 export function levelWords(level: Level): string {
   const isForAll = level.endsWith("_TRANSITIVE");
   const others = isForAll ? "all previous versions" : "the latest version";

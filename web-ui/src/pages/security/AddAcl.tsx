@@ -12,7 +12,9 @@ const PERMISSIONS = ["ALLOW", "DENY"] as const;
 const PATTERNS = ["LITERAL", "PREFIXED"] as const;
 const CHOICES: { value: Preset | "none"; name: string }[] = [{ value: "none", name: "None (one ACL)" }, ...Object.entries(PRESETS).map(([value, { name }]) => ({ value: value as Preset, name }))];
 
-/** @param principal whom the ACLs are for; without it, the dialog has a field for the principal */
+/**
+ * @param principal the principal of the ACLs; if omitted, the dialog has a field for it
+ */
 export function AddAcl({ clusterId, principal: given, onClose, onDone }: { clusterId: string; principal?: string; onClose: () => void; onDone: () => void }) {
   const [principal, setPrincipal] = useState(given ?? "User:");
   const [preset, setPreset] = useState<Preset | "none">("none");

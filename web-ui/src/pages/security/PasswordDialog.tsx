@@ -3,7 +3,9 @@ import { addUser, setPassword } from "../../api/access";
 import { Confirm } from "../../design/Confirm";
 import { Field } from "../../design/Controls";
 
-/** @param user who gets another password; without one, a new user */
+/**
+ * @param user the user whose password is changed; if omitted, a new user is created
+ */
 export function PasswordDialog({ clusterId, user = "", hasPassword = false, onClose, onDone }: { clusterId: string; user?: string; hasPassword?: boolean; onClose: () => void; onDone: () => void }) {
   const [name, setName] = useState(user);
   const [password, setTyped] = useState("");

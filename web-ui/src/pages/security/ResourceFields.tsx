@@ -11,7 +11,7 @@ export interface Wanted {
 
 const words = (value: string) => value.toLowerCase().replaceAll("_", " ");
 
-/** An operation and the resource that it is done to. */
+/** Fields for an operation and its resource. */
 export function ResourceFields({ value, onChange }: { value: Wanted; onChange: (value: Wanted) => void }) {
   return (
     <>

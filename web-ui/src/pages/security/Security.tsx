@@ -21,7 +21,7 @@ import { UserGroups } from "./UserGroups";
 
 const route = getRouteApi("/security");
 
-/** What a cluster without an authorizer answers to questions about ACLs. */
+/** The error code for ACL requests in a cluster without an authorizer. */
 const NO_AUTHORIZER = 40_002;
 
 const COLUMNS: Column<Person>[] = [

@@ -23,7 +23,7 @@ export interface Group {
 export const namedBy = (principal: string): { user: string } | { group: string } =>
   principal.startsWith(GROUP) ? { group: principal.slice(GROUP.length) } : { user: principal.startsWith(USER) ? principal.slice(USER.length) : principal };
 
-/** All that is known of each user; `*` stands for everybody. */
+/** Collects the password, ACLs, keys and groups of each user. `*` stands for all users. */
 export function byUser(users: User[], acls: Acl[], keys: ApiKey[], groups: UserGroup[] = []): Person[] {
   const people = new Map<string, Person>();
   const person = (name: string): Person => {
@@ -62,7 +62,7 @@ export function matching(acls: Acl[], query: string): Acl[] {
   });
 }
 
-/** An ACL's resource in words: "topics with prefix ord". */
+/** Describes an ACL's resource: "topics with prefix ord". */
 export function resourceWords({ resource_type: type, resource_name: name, pattern_type: pattern }: Pick<Acl, "resource_type" | "resource_name" | "pattern_type">): string {
   if (type === "CLUSTER") return "the cluster";
   const kind = type.toLowerCase().replaceAll("_", " ");

@@ -77,7 +77,7 @@ export function BrokerSettings() {
   );
 }
 
-/** What a name ends in is a unit only where the name is known. */
+/** A name's suffix is treated as a unit only if the setting is known. */
 const wordsOf = (row: SettingRow) => (value: string) => (row.about.type === null ? "" : inWords(row.name, value));
 
 function columns(onEdit: (row: SettingRow) => void): Column<SettingRow>[] {

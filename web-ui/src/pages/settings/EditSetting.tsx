@@ -6,14 +6,14 @@ import styles from "./Settings.module.css";
 
 interface EditSettingProps {
   name: string;
-  /** What it is a setting of. */
+  /** The resource that the setting belongs to. */
   owner: string;
   value: string;
-  /** The value that was set there and can be reset; null without one. */
+  /** The value set on this resource, which can be reset; null if there is none. */
   override: string | null;
-  /** A value in words where a number alone says little. */
+  /** Formats a value whose raw number is hard to read. */
   inWords: (value: string) => string;
-  /** Null while the cluster is not known. */
+  /** Null while the cluster id is unknown. */
   changeTo: (value: string | null) => Change | null;
   onClose: () => void;
   onDone: () => void;

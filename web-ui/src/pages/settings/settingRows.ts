@@ -1,18 +1,18 @@
-// The settings of one broker or of several, a row for each name.
+// The settings of one or several brokers, with one row per name.
 import type { BrokerSetting } from "../../api/brokerSettings";
 
 export interface SettingRow {
   name: string;
-  /** As the first broker tells it; all tell the same default and the same sentence. */
+  /** As reported by the first broker. All brokers report the same default and description. */
   about: BrokerSetting;
-  /** Of every broker, by id. */
+  /** The setting on every broker, by id. */
   each: BrokerSetting[];
 }
 
 export const SHOWN = ["used", "set", "all"] as const;
 export type Shown = (typeof SHOWN)[number];
 
-/** By name; those that are set come first, as they are what people look for. */
+/** Sorted by name, with explicitly set ones first, because users look for those. */
 export function settingRows(settings: BrokerSetting[]): SettingRow[] {
   const rows = new Map<string, SettingRow>();
   for (const setting of settings) {
@@ -33,7 +33,7 @@ export function isShown(row: SettingRow, shown: Shown, q: string): boolean {
   return shown === "set" ? row.each.some((setting) => !setting.is_default) : row.about.has_effect !== false;
 }
 
-/** The value that all brokers have; undefined where they differ, and null where it is hidden. */
+/** The value that all brokers have; undefined if they differ, and null if it is hidden. */
 export function commonValue(row: SettingRow): string | null | undefined {
   return row.each.every((setting) => setting.value === row.about.value) ? row.about.value : undefined;
 }
@@ -46,7 +46,7 @@ export function differingValues(row: SettingRow): string {
   return rarest.map(([value, ids], index) => `${value} on ${index === rarest.length - 1 && ids.length > 1 ? "the others" : `broker ${ids.join(", ")}`}`).join(", ");
 }
 
-/** What all brokers have that were not given a value of their own; empty where their files differ. */
+/** The value on all brokers without an override; empty if their files differ. */
 export function valueOfAll(row: SettingRow): string {
   const values = new Set(row.each.filter((setting) => setting.source !== RUN_TIME[0]).map((setting) => setting.value));
   return values.size === 1 ? ([...values][0] ?? "") : "";
@@ -54,7 +54,7 @@ export function valueOfAll(row: SettingRow): string {
 
 const RUN_TIME = ["DYNAMIC_BROKER_CONFIG", "DYNAMIC_DEFAULT_BROKER_CONFIG"];
 
-/** The value that was set for this broker, or for all brokers when none is chosen; null without one. */
+/** The value that was set for this broker, or for all brokers if none is selected; null if there is none. */
 export const overrideOf = (setting: BrokerSetting, broker: string | undefined): string | null => setting.synonyms.find((each) => each.name === setting.name && each.source === RUN_TIME[broker === undefined ? 1 : 0])?.value ?? null;
 
 export const defaultOf = (setting: BrokerSetting): string | null => setting.synonyms.find((each) => each.source === "DEFAULT_CONFIG")?.value ?? null;

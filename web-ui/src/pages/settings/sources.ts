@@ -1,4 +1,4 @@
-/** Where a value comes from, by the API's names. */
+/** The sources of a value, by their names in the API. */
 export const SOURCES: Record<string, string> = {
   DYNAMIC_TOPIC_CONFIG: "this topic",
   DYNAMIC_BROKER_CONFIG: "broker (dynamic)",

@@ -7,7 +7,7 @@ import { type Column, Table } from "../../design/Table";
 import { answerWords, cellText, csvOf, planOf, widthOf } from "./answer";
 import styles from "./Sql.module.css";
 
-/** The rows of an answer, and what was not read for them. */
+/** The rows of a result, and which records were not read. */
 export function Result({ answer }: { answer: SqlAnswer }) {
   const plan = planOf(answer);
   const save = (raw: boolean) => saveFile("result.csv", "text/csv", [csvOf(answer, raw)]);

@@ -18,7 +18,7 @@ const ANSWERS_KEY = ["sql"];
 const RECORDS_MAX = 1_000_000;
 const BOUNDS = [100_000, RECORDS_MAX, 10_000_000, 0];
 
-/** Statements over the records of topics. The one in the address runs when the page opens. */
+/** Runs SQL statements over the records of topics. The statement in the URL runs when the page opens. */
 export function Sql() {
   const { sql, max = RECORDS_MAX } = route.useSearch();
   const navigate = route.useNavigate();

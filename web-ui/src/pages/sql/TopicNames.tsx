@@ -9,13 +9,13 @@ import styles from "./Sql.module.css";
 
 const TOPICS_MAX = 100;
 
-/** The first topics by name that match. */
+/** The first matching topics, by name. */
 export function useTopicNames(q: string): { names: string[]; total: number; topics: Live<unknown> } {
   const topics = useLive<Paged<Topic>>("topics", { q, sort: "name", order: "asc", offset: 0, limit: TOPICS_MAX });
   return { names: (topics.data?.items ?? []).map(({ name }) => name), total: topics.data?.total ?? 0, topics };
 }
 
-/** Topics whose names go into the statement with a click. */
+/** A list of topics. Clicking one inserts its name into the statement. */
 export function TopicNames({ onTopic }: { onTopic: (name: string) => void }) {
   const [q, setQ] = useState("");
   const { names, total, topics } = useTopicNames(q);

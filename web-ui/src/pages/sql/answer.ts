@@ -1,4 +1,4 @@
-// What the page shows and saves of an answer.
+// Formats a result for display and export.
 import type { Cell, SqlAnswer, SqlColumn } from "../../api/sql";
 import { csvField, rawCsvField } from "../../format/csv";
 import { plural } from "../../format/numbers";
@@ -20,14 +20,14 @@ export function answerWords({ rows, more, records }: SqlAnswer): string {
   return `${more ? "the first " : ""}${plural(rows.length, "row")}${more ? " (truncated)" : ""}; ${plural(records, "record")} read`;
 }
 
-/** Times are as wide as they are, and texts take what is left. */
+/** Times have a fixed width, and text columns take the remaining space. */
 export function widthOf({ type, numeric }: SqlColumn): string {
   if (numeric) return "minmax(90px, 1fr)";
   if (type.startsWith("TIMESTAMP")) return "minmax(190px, 1fr)";
   return type === "VARCHAR" || type === "JSON" ? "minmax(150px, 2fr)" : "minmax(100px, 1fr)";
 }
 
-/** What EXPLAIN answers is a drawing with lines of its own; null for all else. */
+/** The result of EXPLAIN is a multi-line diagram; null for any other result. */
 export function planOf({ columns, rows }: SqlAnswer): string | null {
   return columns.at(-1)?.name === "explain_value" ? rows.map((row) => String(row.at(-1) ?? "")).join("\n") : null;
 }

@@ -1,16 +1,16 @@
-// What the editor does with a statement.
+// Editing operations on a statement.
 
-/** Words that SQL keeps for itself. */
+/** SQL's reserved words. */
 const RESERVED = new Set(
   "all analyse analyze and any array as asc asymmetric both case cast check collate column constraint create default deferrable desc describe distinct do else end except false fetch for foreign from group having in initially intersect into lambda lateral leading limit not null offset on only or order pivot placing primary qualify references returning select show some summarize symmetric table then to trailing true union unique unpivot using variadic when where window with".split(" "),
 );
 
-/** A topic as SQL writes it. */
+/** A topic name as an SQL identifier. */
 export function tableName(topic: string): string {
   return /^[a-z_]\w*$/i.test(topic) && !RESERVED.has(topic.toLowerCase()) ? topic : `"${topic.replaceAll('"', '""')}"`;
 }
 
-/** Puts the name of a topic in place of what is selected; of an empty text it makes a statement that reads the topic. */
+/** Replaces the selection with a topic name. If the text is empty, creates a statement that reads the topic. */
 export function withTopic(text: string, from: number, to: number, topic: string): { text: string; cursor: number } {
   if (text.trim() === "") {
     const whole = `select * from ${tableName(topic)} limit 100`;
@@ -22,14 +22,16 @@ export function withTopic(text: string, from: number, to: number, topic: string)
   return { text: before + word + after, cursor: from + word.length };
 }
 
-/** The word that the engine points to, by the line that its message repeats; null when it points to none. */
+/**
+ * The token that the engine's error points to, located by the line that the message quotes; null if it points to none.
+ */
 export function faultIn(sql: string, message: string): { from: number; to: number } | null {
   const found = /^LINE (\d+): (.*)\n( *)\^/m.exec(message);
   if (found === null) return null;
   const [, number = "", excerpt = "", blanks = ""] = found;
   const lines = sql.split("\n");
   const line = lines[Number(number) - 1];
-  // Of a long line the message has a part, with dots where it is cut.
+  // The message quotes only part of a long line, with dots where it is truncated.
   const begin = line?.indexOf(excerpt.replace(/^\.{3}/, "").replace(/\.{3}$/, "")) ?? -1;
   if (line === undefined || begin < 0) return null;
   const column = begin + blanks.length - `LINE ${number}: `.length - (excerpt.startsWith("...") ? 3 : 0);

@@ -9,7 +9,7 @@ import styles from "./Records.module.css";
 const SAMPLED_RECORDS = 30;
 const SAMPLED_CHARS_MAX = 100_000;
 
-/** The fields of the JSON values among these records, those of most records first. */
+/** The fields of the JSON values in these records, most frequent first. */
 export function knownFields(records: StoredRecord[], reader: RecordReader): string[] {
   const counts = new Map<string, number>();
   for (const record of records.slice(0, SAMPLED_RECORDS)) {
@@ -21,7 +21,7 @@ export function knownFields(records: StoredRecord[], reader: RecordReader): stri
 }
 
 interface ColumnsDialogProps {
-  /** What the values have. */
+  /** The fields that occur in the values. */
   known: string[];
   chosen: string[];
   onChange: (fields: string[]) => void;

@@ -18,7 +18,7 @@ interface EditKeyProps {
   onDone: () => void;
 }
 
-/** Writes or deletes a key. The gateway refuses it when the key has a newer record than the one shown. */
+/** Writes or deletes a key. The gateway rejects the request if the key has a newer record than the one shown. */
 export function EditKey({ topic, record, onClose, onDone }: EditKeyProps) {
   const before = record === null ? "" : editable(record);
   const [name, setName] = useState("");

@@ -19,7 +19,10 @@ const FORMATS = {
 interface ExportProps {
   topic: string;
   reader: RecordReader;
-  /** What is shown when that is all of the selection; else it is read on from the query to the ends. */
+  /**
+   * The displayed records, if they are the whole selection. Otherwise the selection is read from the query up to the
+   * end offsets.
+   */
   shown: StoredRecord[] | null;
   query?: Omit<ReadQuery, "limit">;
   ends?: ReadonlyMap<number, bigint>;
@@ -27,7 +30,7 @@ interface ExportProps {
 
 const NO_ENDS = new Map<number, bigint>();
 
-/** Saves what is selected as a file: all of it, up to a limit, with what has come so far when it is stopped. */
+/** Saves the whole selection as a file, up to a limit. If it is stopped, saves the records read so far. */
 export function ExportRecords({ topic, reader, shown, query = { from: "earliest" }, ends = NO_ENDS }: ExportProps) {
   const [progress, setProgress] = useState<{ records: number; share: number } | null>(null);
   const [note, setNote] = useState<string | null>(null);

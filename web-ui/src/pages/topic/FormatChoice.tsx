@@ -1,7 +1,7 @@
 import { type Format, FORMAT_NAMES, FORMATS } from "../../decode/formats";
 import styles from "./Records.module.css";
 
-/** How keys or values are read; nobody but the user can know whether eight bytes are a text or a number. */
+/** Selects the format of keys or values. Only the user can know whether eight bytes are text or a number. */
 export function FormatChoice({ of, label = of, value, onChange }: { of: "Key" | "Value"; label?: string; value: Format | undefined; onChange: (format: Format | undefined) => void }) {
   return (
     <label className={styles.group}>

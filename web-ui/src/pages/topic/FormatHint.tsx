@@ -5,7 +5,7 @@ import { Button } from "../../design/Controls";
 import { sharedGuesses } from "./guesses";
 import styles from "./Records.module.css";
 
-/** Offers the formats that keys or values may have where a list shows their bytes. */
+/** Suggests possible formats when a list shows keys or values as bytes. */
 export function FormatHint({ of, readings, onFormat }: { of: "keys" | "values"; readings: Reading[]; onFormat: (format: Format) => void }) {
   const hasBytes = readings.length > 0 && readings.every(({ kind }) => kind === "bytes");
   const packed = usePacked(hasBytes);

@@ -8,7 +8,7 @@ import { pathOf } from "../../live/feeds";
 
 const REFRESH_MS = 5_000;
 
-/** Most transactions are shorter, and delay nothing that a person would notice. */
+/** Most transactions are shorter, and cause no noticeable delay. */
 const OPEN_MS_MIN = 1_000;
 
 /** Explains why acknowledged records are missing: the dashboard reads only committed ones. */

@@ -21,7 +21,7 @@ const SAMPLE_DEFAULT = 10_000;
 const SAMPLES = [100, 1_000, SAMPLE_DEFAULT];
 const VIRTUAL_FROM = 60;
 
-/** How the newest records spread over keys and partitions. Read once, when it is asked for: nothing here is live. */
+/** The distribution of the newest records over keys and partitions. Read once on request, and not updated live. */
 export function Keys() {
   const topic = useTopic();
   const search = route.useSearch();

@@ -3,21 +3,24 @@ import { Button, Copy } from "../../design/Controls";
 import styles from "./Record.module.css";
 
 const FIRST_PIECES = 2;
-/** So many pieces are laid out between two looks at the mouse and the keyboard. */
+/** The number of chunks to lay out before yielding to input events. */
 const PIECES_A_TURN = 12;
 
 interface LongTextProps {
-  /** Begins again whenever it is called. */
+  /** Each call starts from the beginning. */
   pieces: () => Generator<string>;
   label: string;
-  /** How large all of it is, in words. */
+  /** The formatted total size. */
   size: string;
   copied: () => string;
-  /** Bytes, whose lines stay as long as they are. */
+  /** A hex dump, whose lines are not wrapped. */
   isTable?: boolean;
 }
 
-/** A text of any length: its beginning at once, and the rest on request, in pieces of which a browser draws those in sight. */
+/**
+ * A text of any length. The beginning is shown immediately and the rest on request, in chunks of which the browser
+ * renders only the visible ones.
+ */
 export function LongText({ pieces, label, size, copied, isTable = false }: LongTextProps) {
   const begun = useMemo(() => begin(pieces), [pieces]);
   const [more, setMore] = useState<{ of: unknown; shown: string[]; isWhole: boolean }>({ of: null, shown: [], isWhole: false });
@@ -65,7 +68,10 @@ export function LongText({ pieces, label, size, copied, isTable = false }: LongT
   );
 }
 
-/** The first pieces, and what gives the others; a piece is looked ahead, so that "all" is not offered for nothing. */
+/**
+ * The first chunks, and a generator for the rest. It looks one chunk ahead, so that "all" is offered only if there is
+ * more.
+ */
 function begin(pieces: () => Generator<string>): { first: string[]; rest: Generator<string> | null } {
   const all = pieces();
   const first: string[] = [];

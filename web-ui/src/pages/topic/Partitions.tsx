@@ -95,7 +95,7 @@ export function Partitions() {
 
 const OFFSETS: Column<Row> = { key: "records", title: "Offsets", hint: "end − start", width: "minmax(110px, 1fr)", numeric: true, sortable: true, cell: ({ partition }) => grouped(recordsIn(partition)) };
 
-/** In the place of the offsets, which say little about the records of a compacted log. */
+/** Replaces the offsets, which say little about the records of a compacted log. */
 const COMPACTION: Column<Row> = {
   key: "dirty",
   title: "Not compacted",

@@ -18,7 +18,7 @@ const UNTIL: { value: Until; name: string }[] = [
   { value: "offset", name: "Records before an offset" },
 ];
 
-/** The public API's word for the first record that stays; null while it is not whole. */
+/** The public API's value for the first record to keep; null while the input is incomplete. */
 export function firstKept(until: Until, detail: string, nowMs: number): string | null {
   if (until === "all") return "latest";
   if (until === "offset") return readInteger(detail);

@@ -6,13 +6,13 @@ import type { Formats, Place } from "./RecordView";
 
 const ProduceDialog = lazy(() => import("../playground/ProduceDialog").then((module) => ({ default: module.ProduceDialog })));
 
-/** The address of a record, with the formats in which it is read. */
+/** The URL of a record, with its display formats. */
 export function linkOf(topic: string, { partition, offset }: Place, formats: Formats): string {
   const search = new URLSearchParams(Object.entries(formats).filter(([, format]) => format !== undefined)).toString();
   return `${gatewayAddress()}/ui/topics/${encodeURIComponent(topic)}/records/${partition}/${offset}${search === "" ? "" : `?${search}`}`;
 }
 
-/** What can be done with a record. */
+/** The actions on a record. */
 export function RecordActions({ topic, place, record, formats }: { topic: string; place: Place; record: StoredRecord | undefined; formats: Formats }) {
   const [isProducing, setProducing] = useState(false);
   return (

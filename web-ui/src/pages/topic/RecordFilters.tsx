@@ -18,7 +18,7 @@ const STARTS: { value: Start; name: string }[] = [
 const FROM_TOKEN: { value: Start; name: string } = { value: "token", name: "next page" };
 const DEFAULT_TIME = "10m";
 
-/** What is read and how it is written; all of it is in the address. */
+/** Controls for which records are read and how they are displayed. All state is in the URL. */
 export function RecordFilters({ topic, partitions }: { topic: string; partitions: number }) {
   const search = route.useSearch();
   const navigate = route.useNavigate();

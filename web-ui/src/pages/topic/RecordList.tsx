@@ -19,7 +19,7 @@ const route = getRouteApi("/topics/$topic/records");
 const PAGE_RECORDS = 200;
 const LATEST_RECORDS_MAX = 1_000;
 
-/** Where the logs end that are read, as far as their leaders say. */
+/** The end offsets of the partitions being read, where their leaders report them. */
 export function endsOf(byId: Record<string, Partition>, only: number | undefined): Map<number, bigint> {
   return offsetsOf(byId, only, "endOffset");
 }
@@ -29,7 +29,7 @@ function offsetsOf(byId: Record<string, Partition>, only: number | undefined, wh
   return new Map(known.map(([id, { [which]: offset }]) => [Number(id), BigInt(offset!)]));
 }
 
-/** The newest records, or a page from where the user wants to begin. */
+/** The newest records, or a page from the start position that the user has chosen. */
 export function RecordList({ list }: { list: ListProps }) {
   const topic = useTopic();
   const search = route.useSearch();
@@ -43,7 +43,7 @@ export function RecordList({ list }: { list: ListProps }) {
     queryFn: async ({ signal }) => {
       if (latest === null) return readRecords(topic.name, { ...query, limit: PAGE_RECORDS }, signal);
       const partitions = at.partition === undefined ? Array.from({ length: topic.partitions }, (_, id) => id) : [at.partition];
-      // Where the range ends early, a search for more could read the whole log.
+      // If the range ends before the log does, searching for more records could read the whole log.
       const starts = search.to === undefined ? offsetsOf(topic.partitionsById, at.partition, "startOffset") : new Map<number, bigint>();
       const records = await readNewest((from, partition, limit) => readRecords(topic.name, { ...query, from, partition, limit }, signal), latest, partitions, { starts, ends });
       return { records, next: "", searched: undefined };

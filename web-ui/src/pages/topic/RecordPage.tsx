@@ -8,7 +8,7 @@ import topicStyles from "./Topic.module.css";
 
 const route = getRouteApi("/topics/$topic/records/$partition/$offset");
 
-/** One record at its own address. */
+/** One record at its own URL. */
 export function RecordPage() {
   const { partition, offset } = route.useParams();
   if (!/^\d+$/.test(partition) || !/^\d+$/.test(offset)) {

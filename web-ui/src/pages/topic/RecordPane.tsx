@@ -11,14 +11,14 @@ import { useWide } from "./useWide";
 interface RecordPaneProps {
   topic: string;
   place: Place;
-  /** The record, where the list has it. */
+  /** The record, if the list already has it. */
   known: StoredRecord | undefined;
   formats: Formats;
   onFormats: React.ComponentProps<typeof RecordView>["onFormats"];
   onClose: () => void;
 }
 
-/** Where a record was pressed, the keyboard goes on in the record, and back to the list with Escape. */
+/** After a record is activated, focus moves to it, and Escape returns focus to the list. */
 function useFocus(wasPressed: boolean, onClose: () => void): RefObject<HTMLElement | null> {
   const pane = useRef<HTMLElement>(null);
   const [takesFocus] = useState(wasPressed);
@@ -41,7 +41,7 @@ function useFocus(wasPressed: boolean, onClose: () => void): RefObject<HTMLEleme
   return pane;
 }
 
-/** The record that was chosen in a list: beside it, or above it where there is no room. */
+/** The record selected in a list, shown next to it, or above it on a narrow screen. */
 export function RecordPane({ topic, place, known, formats, onFormats, onClose }: RecordPaneProps) {
   const isWide = useWide();
   const pane = useFocus(known !== undefined, onClose);

@@ -12,7 +12,7 @@ import type { ListProps } from "./listProps";
 import styles from "./Records.module.css";
 import { useNarrow } from "./useWide";
 
-/** So many records tell which format all of them may have. */
+/** The number of records sampled to guess a common format. */
 const SAMPLED_RECORDS = 10;
 
 interface RecordTableProps extends Omit<ListProps, "onColumns"> {
@@ -33,7 +33,7 @@ export function RecordTable({ records, reader, fields, formats, selected, onSele
   const hasLongKeys = keys.some(({ kind }) => kind === "json");
   const columns = useMemo(() => {
     const all = columnsOf(reader, named === "" ? [] : named.split(/,(?=\/)/), { hasDays, hasLongKeys, isNarrow });
-    // Where only some columns are in sight, these say more than the place of a record.
+    // If only some columns are visible, these are more useful than the record's position.
     return isNarrow ? [...all.filter(({ key }) => !PLACE.includes(key)), ...all.filter(({ key }) => PLACE.includes(key))] : all;
   }, [reader, named, hasDays, hasLongKeys, isNarrow]);
   return (
@@ -92,7 +92,7 @@ function Cell({ reading, none }: { reading: Reading; none: string }) {
   return <span className={styles.data}>{preview(reading)}</span>;
 }
 
-/** A text without its quotes, and anything else as it stands. */
+/** A string without its quotes, or any other value unchanged. */
 export function fieldText(reading: Reading, field: string): string | null {
   const source = reading.kind === "json" ? at(reading.json, field) : undefined;
   if (source === undefined) return null;

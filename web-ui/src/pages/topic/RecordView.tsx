@@ -25,7 +25,10 @@ export interface Formats {
   as?: Format;
 }
 
-/** A record by its place. @param known the record, where the page has it already */
+/**
+ * Fetches a record by its position.
+ * @param known the record, if the page already has it
+ */
 export function useRecord(topic: string, place: Place, known?: StoredRecord) {
   return useQuery({
     queryKey: ["record", topic, identity(place)],
@@ -44,7 +47,7 @@ export interface RecordViewProps {
   onFormats: (change: { keyAs?: Format | undefined; as?: Format | undefined }) => void;
 }
 
-/** All of a record: its facts, its headers, its key and its value. */
+/** A whole record: its metadata, headers, key and value. */
 export function RecordView({ record, topic, formats, onFormats }: RecordViewProps) {
   const reader = useReader(topic, formats.keyAs, formats.as);
   if (record.data === undefined || reader === null) return <Pending of={record} rows={8} />;

@@ -18,12 +18,12 @@ import { Tail } from "./Tail";
 import { useTopic } from "./TopicPage";
 import { VolumeBars } from "./VolumeBars";
 
-// Both pages of records come in one file.
+// Both record pages are bundled in one chunk.
 export { RecordPage } from "./RecordPage";
 
 const route = getRouteApi("/topics/$topic/records");
 
-/** The place of the record that is open, as the address has it: `3@17`. */
+/** The position of the open record, as written in the URL: `3@17`. */
 export function placeOf(word: string | undefined): Place | null {
   const place = /^(\d+)@(\d+)$/.exec(word ?? "");
   return place === null ? null : { partition: Number(place[1]), offset: Number(place[2]) };

@@ -11,7 +11,7 @@ const EXAMPLES: [expression: string, meaning: string][] = [
   ["key=c-42 && /total>100", "both conditions"],
 ];
 
-/** A search begins when it is sent, since it may read a whole topic. */
+/** A search starts only when it is submitted, because it may read a whole topic. */
 export function SearchBox({ value, isTail, onSearch }: { value: string | undefined; isTail: boolean; onSearch: (expression: string | undefined) => void }) {
   const [hasHelp, setHelp] = useState(false);
   const [typed, setTyped] = useState({ of: value, text: value ?? "" });

@@ -16,10 +16,10 @@ import { useTopic } from "./TopicPage";
 import { useSearchRun } from "./useSearchRun";
 
 const route = getRouteApi("/topics/$topic/records");
-/** After so many a search waits until it is told to go on. */
+/** After this many results, a search pauses until the user continues it. */
 const FOUND_MAX = 1_000;
 
-/** What a search finds, as it finds it, and how far it is. */
+/** The results of a search as they arrive, and its progress. */
 export function SearchResults({ list }: { list: ListProps }) {
   const topic = useTopic();
   const { from, to, partition, filter } = route.useSearch();

@@ -20,7 +20,7 @@ const DRAW_MS = 200;
 const TAIL_FROM = "-3";
 const WORDS: Record<TailState, string> = { connecting: "connecting", live: "live", broken: "reconnecting" };
 
-/** Records as they come, newest on top. What comes too fast to be looked at is counted instead of drawn. */
+/** Live records, newest first. Records that arrive too fast to display are counted instead. */
 export function Tail({ list }: { list: ListProps }) {
   const { name: topic, allowed } = useTopic();
   const mayRead = allowed?.includes("READ") !== false;
@@ -30,7 +30,7 @@ export function Tail({ list }: { list: ListProps }) {
   const [view, setView] = useState(() => new TailBuffer().view(0));
   const [state, setState] = useState<{ state: TailState; detail?: string }>({ state: "connecting" });
   const [isPaused, setPaused] = useState(false);
-  // A browser does not tell why a socket was refused; a page with the same filter does.
+  // A browser does not reveal why a socket was rejected, but a page request with the same filter does.
   const check = useQuery({
     queryKey: ["tail filter", topic, search.filter],
     queryFn: ({ signal }) => readRecords(topic, { from: "latest", limit: 1, filter: expressionsOf(search.filter) }, signal),

@@ -5,12 +5,12 @@ import { ZONE } from "../../format/times";
 
 interface TimeFieldProps {
   label: "from" | "to";
-  /** As the address has it. */
+  /** The value as written in the URL. */
   value: string | undefined;
   onChange: (value: string | undefined) => void;
 }
 
-/** A time that is typed as the page shows times, or picked. */
+/** A time that is typed in the page's display format, or chosen with a picker. */
 export function TimeField({ label, value, onChange }: TimeFieldProps) {
   const [refused, setRefused] = useState<string | null>(null);
   const picker = useRef<HTMLInputElement>(null);

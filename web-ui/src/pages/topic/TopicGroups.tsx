@@ -19,7 +19,7 @@ const COLUMNS: Column<Row>[] = [
   { key: "seconds", title: "Lag (time)", hint: "age of the oldest unread record", width: "minmax(110px, 1fr)", numeric: true, cell: (row) => seconds(row.lagSeconds) },
 ];
 
-/** The consumer groups of the topic, the highest lag first. */
+/** The consumer groups of the topic, highest lag first. */
 export function TopicGroups() {
   const topic = useTopic();
   const rows = Object.entries(topic.groups)

@@ -39,7 +39,7 @@ const TABS = [
 
 const TopicContext = createContext<TopicDetail | null>(null);
 
-/** The topic that the tabs are about. */
+/** The topic that the tabs display. */
 export function useTopic(): TopicDetail {
   const topic = useContext(TopicContext);
   if (topic === null) throw new Error("there is no topic around this part: it belongs below TopicPage");

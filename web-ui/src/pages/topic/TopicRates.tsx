@@ -8,7 +8,7 @@ import styles from "./Topic.module.css";
 
 const HEIGHT_PX = 120;
 
-/** Records per second of the last minutes, of the busiest topics. Its place is the same before it is there. */
+/** The recent records per second, which are available for the busiest topics. Its space is reserved while it loads. */
 export function TopicRates({ topic }: { topic: string }) {
   const name = `topic/${topic}/records_in`;
   const series = useLive<Series>("series", { range: "15m", names: name });

@@ -11,7 +11,7 @@ import { useTopic } from "./TopicPage";
 
 const VALIDATION = "confluent.value.schema.validation";
 
-/** Whether the topic takes values without a registered schema, which only a setting forbids. */
+/** Shows whether the topic accepts values without a registered schema, which only a setting prevents. */
 function Enforcement({ topic }: { topic: string }) {
   const clusterId = useClusterId();
   const settings = useQuery({ queryKey: ["settings", clusterId, topic], queryFn: () => settingsOf(clusterId!, topic), enabled: clusterId !== undefined });
@@ -28,7 +28,7 @@ function Enforcement({ topic }: { topic: string }) {
   );
 }
 
-/** The schemas of the topic's values and keys, or how to get one. */
+/** The schemas of the topic's values and keys, or how to add one. */
 export function TopicSchemas() {
   const topic = useTopic();
   const subjects = useQuery({ queryKey: [...SCHEMAS_KEY, "topic", topic.name], queryFn: ({ signal }) => subjectsOfTopic(topic.name, signal) });

@@ -61,7 +61,7 @@ function Bars({ volume, onChoose }: { volume: Volume; onChoose: (one: number, ot
     choose.current = () => drag !== null && onChoose(drag.from, drag.to);
   });
   const strip = useRef<HTMLDivElement>(null);
-  // A phone that is turned upright has no room for all bars: the newest stay in sight.
+  // A phone in portrait orientation has no room for all bars, so keep the newest visible.
   useEffect(() => {
     const bars = strip.current;
     if (bars === null) return undefined;
@@ -70,7 +70,7 @@ function Bars({ volume, onChoose }: { volume: Volume; onChoose: (one: number, ot
     return () => observer.disconnect();
   }, []);
   const isDragging = drag !== null;
-  // The strip is low, and a hand that drags along it strays: the button may come up anywhere.
+  // The strip is short and a drag can leave it, so the button may be released anywhere.
   useEffect(() => {
     if (!isDragging) return undefined;
     const end = (event: Event) => {
@@ -84,7 +84,7 @@ function Bars({ volume, onChoose }: { volume: Volume; onChoose: (one: number, ot
   }, [isDragging]);
   const most = Math.max(1, ...volume.records);
   const isDragged = (bar: number) => drag !== null && bar >= Math.min(drag.from, drag.to) && bar <= Math.max(drag.from, drag.to);
-  // One tab stop for all bars: the arrow keys go from one to the next.
+  // One tab stop for all bars. The arrow keys move between them.
   const stop = Math.min(reached ?? Math.max(0, volume.records.findLastIndex((records) => records > 0)), volume.records.length - 1);
   const move = (event: React.KeyboardEvent<HTMLDivElement>) => {
     const last = volume.records.length - 1;

@@ -2,7 +2,10 @@ import type { Compaction, Partition } from "../../api/types";
 import { bytes, percent } from "../../format/numbers";
 import { dateTime } from "../../format/times";
 
-/** All partitions as one: sums, the last compaction, and the reason of the first that fails. Null when no leader tells of any. */
+/**
+ * Aggregates all partitions: totals, the last compaction, and the reason of the first failure. Null if no leader
+ * reports compaction.
+ */
 export function compactionOf(partitions: Partition[]): Compaction | null {
   const told = partitions.flatMap((partition) => (partition.compaction == null ? [] : [partition.compaction]));
   if (told.length === 0) return null;
@@ -17,7 +20,7 @@ export function compactionOf(partitions: Partition[]): Compaction | null {
   };
 }
 
-/** The share that is not compacted yet, such as "12 %"; "0 %" where there is nothing to compact. */
+/** The fraction that is not compacted yet, such as "12 %"; "0 %" if there is nothing to compact. */
 export function dirtyShare({ cleanBytes, dirtyBytes }: Compaction): string {
   return dirtyBytes === 0 ? "0 %" : percent(dirtyBytes, cleanBytes + dirtyBytes);
 }

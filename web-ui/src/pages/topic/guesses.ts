@@ -1,4 +1,5 @@
-// What bytes may be that are no text: said as a question, since several formats can have the same bytes.
+// Guesses the format of non-text bytes. Guesses are shown as questions, because several formats can have the same
+// bytes.
 import type { Format } from "../../decode/formats";
 import { preview } from "../../decode/layout";
 import { mayBeNumber, PLAIN, type Reading } from "../../decode/reading";
@@ -24,11 +25,11 @@ export function guessesOf(reading: Reading, packed: PackedReaders): Guess[] {
   return guesses;
 }
 
-/** The formats that all of them may have. */
+/** The formats that are possible for all the values. */
 export function sharedGuesses(readings: Reading[], packed: PackedReaders): Format[] {
   const [first = [], ...others] = readings.map((reading) => guessesOf(reading, packed).map(({ format }) => format));
   return first.filter((format) => others.every((each) => each.includes(format)));
 }
 
-/** Small whole numbers are floats next to nothing, and random bytes are enormous ones. */
+/** Read as floats, small integers are close to zero, and random bytes are usually huge. */
 const isLikelyFloat = (value: number) => Math.abs(value) > 1e-9 && Math.abs(value) < 1e15;

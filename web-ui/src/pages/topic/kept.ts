@@ -2,7 +2,7 @@ import type { Topic } from "../../api/types";
 import { bytes } from "../../format/numbers";
 import { duration } from "../../format/times";
 
-/** What a topic keeps of its records, and for how long: by age and size, by key, by both, or all. */
+/** Describes a topic's retention: by age and size, by key, by both, or unlimited. */
 export function kept({ cleanupPolicy, retentionMs, retentionBytes }: Pick<Topic, "cleanupPolicy" | "retentionMs" | "retentionBytes">): string {
   const isCompacted = cleanupPolicy.includes("compact");
   if (!cleanupPolicy.includes("delete")) return isCompacted ? "compacted: keeps the latest record of each key" : "keeps all records";

@@ -1,16 +1,16 @@
-// What a sample of keys says about skew, without the page around it.
+// Analyzes a sample of keys for skew, independently of the page.
 import type { KeySample, KeyShare, SampledPartition } from "../../api/keys";
 import { percent, plural } from "../../format/numbers";
 
 export interface SpreadRow extends SampledPartition {
   id: number;
-  /** Offsets that the log spans; a compacted one has fewer records. */
+  /** The number of offsets that the log spans. A compacted log has fewer records. */
   held: number;
-  /** How often an even share it has; null where nothing is held at all. */
+  /** Its size as a multiple of an even share; null if all partitions are empty. */
   ofEven: number | null;
 }
 
-/** Partitions in their order, each beside what it would hold if all held the same. */
+/** The partitions in order, each compared with an even share. */
 export function spreadRows(sample: KeySample): SpreadRow[] {
   const rows = Object.entries(sample.partitionsById).map(([id, partition]) => ({
     ...partition,
@@ -53,7 +53,7 @@ export function keyText(share: KeyShare): string {
   return share.cut ? `${text} …` : text;
 }
 
-/** Where the records of a key are, for the Records tab; null where a filter cannot name the key. */
+/** The search for a key's records in the Records tab; null if a filter cannot express the key. */
 export function recordsOf(sample: KeySample, share: KeyShare): { from: string; partition: number; filter: string } | null {
   const [partition] = share.partitions;
   const fromOffset = partition === undefined ? null : sample.partitionsById[partition]?.fromOffset;
@@ -61,7 +61,7 @@ export function recordsOf(sample: KeySample, share: KeyShare): { from: string; p
   return { from: `${sample.topic}:${partition}=${fromOffset}`, partition, filter: `key=${share.key}` };
 }
 
-/** What the sample was, in a sentence. */
+/** Describes the sample in one sentence. */
 export function sampleWords(sample: KeySample): string {
   const partitions = Object.keys(sample.partitionsById).length;
   const extent = sample.whole ? "the whole topic" : `the newest of ${plural(partitions, "partition")}, in proportion to their size`;

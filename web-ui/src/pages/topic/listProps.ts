@@ -2,7 +2,9 @@ import type { StoredRecord } from "../../api/records";
 import type { RecordReader } from "../../decode/useReader";
 import type { Formats, RecordViewProps } from "./RecordView";
 
-/** What every list of records is given by its page: how records are read, and what happens when one is pressed. */
+/**
+ * The props that a page passes to every record list: how records are decoded, and what happens when one is selected.
+ */
 export interface ListProps {
   reader: RecordReader;
   /** JSON pointers of the fields that have a column. */
@@ -12,6 +14,6 @@ export interface ListProps {
   selected: string | undefined;
   onSelect: (record: StoredRecord) => void;
   onFormats: RecordViewProps["onFormats"];
-  /** Opens the choice of columns, with the fields of these records. */
+  /** Opens the column chooser, with the fields of these records. */
   onColumns: (records: StoredRecord[]) => void;
 }

@@ -1,5 +1,5 @@
-// The newest records of a topic. Any partition may have all of them, so each is asked for a few first, and only those for more
-// whose few are all among the newest.
+// Reads the newest records of a topic. Any partition may have all of them, so a few are requested from each first. More
+// are requested only from partitions whose records are all among the newest.
 import type { RecordPage, StoredRecord } from "../../api/records";
 import { identity } from "../../api/records";
 import { leftOf } from "./recordExport";
@@ -7,13 +7,13 @@ import { leftOf } from "./recordExport";
 export type Ask = (from: string, partitions: number[], limit: number) => Promise<RecordPage>;
 
 const FEW_MIN = 5;
-/** The API's own limit of a page. */
+/** The API's page limit. */
 const PAGE_RECORDS_MAX = 10_000;
-/** Pages also end by their size. */
+/** Pages are also limited by size. */
 const PAGES_MAX = 20;
 const WIDER = 16;
 
-/** Where the logs end, as far as known, and where those begin that may be searched up to their start. */
+/** The known end offsets, and the start offsets of the logs that may be searched back to their start. */
 export type Logs = { starts: ReadonlyMap<number, bigint>; ends: ReadonlyMap<number, bigint> };
 
 /** Newest first. */
@@ -37,7 +37,10 @@ export async function readNewest(ask: Ask, count: number, partitions: number[], 
   return newestOf([...first, ...(await last(ask, count, open, logs)).filter((record) => !known.has(identity(record)))], count);
 }
 
-/** At least so many of each partition, or all it has. Compaction leaves offsets without records, and the API counts offsets. */
+/**
+ * At least that many records of each partition, or all that it has. The API counts offsets, and compaction leaves
+ * offsets without records.
+ */
 async function last(ask: Ask, count: number, partitions: number[], { starts, ends }: Logs): Promise<StoredRecord[]> {
   let records: StoredRecord[] = [];
   let offsets = count;
@@ -51,7 +54,7 @@ async function last(ask: Ask, count: number, partitions: number[], { starts, end
   return records;
 }
 
-/** All records of the last offsets. */
+/** All records within the last offsets. */
 async function behind(ask: Ask, offsets: number, count: number, partitions: number[], ends: ReadonlyMap<number, bigint>): Promise<StoredRecord[]> {
   const limit = Math.min(PAGE_RECORDS_MAX, count * partitions.length);
   const records: StoredRecord[] = [];

@@ -1,4 +1,4 @@
-// Reads a selection of records to its end, page by page, and writes it as a file's text.
+// Reads a selection of records to its end, page by page, and formats it as a file.
 import type { Decoded, RecordPage, StoredBytes, StoredRecord } from "../../api/records";
 import { fromBase64, textOf } from "../../decode/bytes";
 import { inFull } from "../../decode/layout";
@@ -10,18 +10,18 @@ import { inOneLine, membersOf } from "../../json/source";
 
 export type ExportFormat = "jsonl" | "csv" | "rawCsv";
 
-/** The browser holds the file until it is whole. */
+/** The browser holds the file in memory until it is complete. */
 export const EXPORT_RECORDS_MAX = 100_000;
 export const EXPORT_CHARS_MAX = 128_000_000;
 
-/** The places of a token such as `orders:0=43,1=17`, by partition. */
+/** The offsets in a token such as `orders:0=43,1=17`, by partition. */
 export function placesOf(token: string): Map<number, bigint> {
   const places = new Map<number, bigint>();
   for (const [, partition, offset] of token.slice(token.lastIndexOf(":") + 1).matchAll(/(\d+)=(\d+)/g)) places.set(Number(partition), BigInt(offset!));
   return places;
 }
 
-/** The partitions that have records between the place of a token and the ends, and how many offsets those are. */
+/** The partitions that have records between a token's position and the end offsets, and the number of those offsets. */
 export function leftOf(token: string, ends: ReadonlyMap<number, bigint>): { partitions: number[]; offsets: number } {
   let offsets = 0n;
   const partitions: number[] = [];
@@ -38,15 +38,17 @@ export interface Portion {
   records: StoredRecord[];
   /** How much of the selection has been read, from 0 to 1. */
   share: number;
-  /** Set in the last portion if the gateway returns nothing before the ends, as it does behind an open transaction. */
+  /**
+   * Set in the last portion if the gateway returns nothing before the end offsets, as happens after an open
+   * transaction.
+   */
   unread?: { partitions: number[]; offsets: number };
 }
 
 /**
- * Goes on from page to page until the ends, which stand still while the topic grows. A partition that has been read is
- * asked for no more: a busy one would fill every page with what came later.
- *
- * @param stableEnds for a range that ends before `ends`: the token of the ends that can be read now
+ * Reads page by page up to the end offsets, which stay fixed while the topic grows. A finished partition is no longer
+ * requested, because a busy one would fill every page with later records.
+ * @param stableEnds for a range that ends before `ends`: the token of the end offsets that are currently readable
  */
 export async function* readOn(ask: (from: string, partitions: number[] | undefined) => Promise<RecordPage>, from: string, ends: ReadonlyMap<number, bigint>, stableEnds?: () => Promise<string>): AsyncGenerator<Portion> {
   let page = await ask(from, undefined);
@@ -71,12 +73,15 @@ export async function* readOn(ask: (from: string, partitions: number[] | undefin
 
 const COLUMNS = ["partition", "offset", "timestamp", "key", "value", "headers"] as const;
 
-/** What a file begins with. */
+/** The header of a file. */
 export function fileHead(format: ExportFormat): string {
   return format === "jsonl" ? "" : `${COLUMNS.join(",")}\r\n`;
 }
 
-/** Records as lines of a file: CSV as in RFC 4180 with keys and values as they are read, or JSON lines that can be produced again with `mode=record`. */
+/**
+ * Formats records as lines of a file: CSV (RFC 4180) with keys and values as displayed, or JSON lines that can be
+ * produced again with `mode=record`.
+ */
 export function fileLines(format: ExportFormat, records: StoredRecord[], reader: RecordReader): string {
   if (format === "jsonl") return records.map((record) => `${jsonLine(record)}\n`).join("");
   const field = format === "rawCsv" ? rawCsvField : csvField;

@@ -1,9 +1,9 @@
-// A search as it goes on: what it has found, how far it is, and where the next request goes on. Pure, so that each of its
-// states can be tested; useSearchRun sends the requests.
+// The state of a running search: its results, its progress, and where the next request continues. Pure, so that each
+// state can be tested; useSearchRun sends the requests.
 import { identity, type StoredRecord } from "../../api/records";
 import type { Problem } from "../../api/types";
 
-/** As the server tells it of one request. */
+/** The progress of one request, as reported by the server. */
 export interface Progress {
   records: number;
   total: number;
@@ -22,14 +22,14 @@ export type SearchEvent =
   | { kind: "failed"; problem: Problem; next?: string | undefined };
 
 export interface SearchRun {
-  /** `end` has read the whole range, `limit` has found as many as a request may. */
+  /** `end` means that the whole range was read, and `limit` that the request reached its result limit. */
   phase: "running" | "stopped" | "end" | "limit" | "failed";
-  /** By their time. */
+  /** Sorted by time. */
   found: StoredRecord[];
   /** Read by earlier requests of the same search. */
   readBefore: number;
   progress: Progress | null;
-  /** From where the next request reads; null for the beginning of the range. */
+  /** Where the next request starts; null for the beginning of the range. */
   next: string | null;
   problem: Problem | null;
 }
@@ -53,13 +53,13 @@ export function evolve(run: SearchRun, event: SearchEvent): SearchRun {
   }
 }
 
-/** Going on after a stop may find again what came behind the last progress. */
+/** Resuming after a stop may find the records after the last progress report again. */
 function merged(held: StoredRecord[], fresh: StoredRecord[]): StoredRecord[] {
   const known = new Set(held.map(identity));
   return byTime([...held, ...fresh.filter((record) => !known.has(identity(record)))]);
 }
 
-/** Oldest first; records of the same time as their partitions have them. */
+/** Oldest first. Records with the same timestamp keep their partition order. */
 export function byTime(records: StoredRecord[]): StoredRecord[] {
   const timed = records.map((record) => ({ record, ms: Date.parse(record.timestamp) }));
   return timed.toSorted((left, right) => left.ms - right.ms || left.record.partition - right.record.partition || left.record.offset - right.record.offset).map(({ record }) => record);
@@ -67,7 +67,7 @@ export function byTime(records: StoredRecord[]): StoredRecord[] {
 
 export const readOf = (run: SearchRun): number => run.readBefore + (run.progress?.records ?? 0);
 
-/** What there is to read in all; null before the server has told it. */
+/** The total number of records to read; null until the server reports it. */
 export const totalOf = (run: SearchRun): number | null => (run.progress === null ? null : run.readBefore + run.progress.total);
 
 const MILLION = 1_000_000;

@@ -3,10 +3,10 @@ import { duration, milliseconds } from "../../format/times";
 
 const NEVER_FROM = 9_000_000_000_000_000_000n;
 
-/** What stays on local disks is, with this value, what retention keeps. */
+/** With this value, local retention is the same as the topic's retention. */
 const AS_RETENTION = "-2";
 
-/** A setting's raw number in words, by the unit that its name ends in: 604800000 of retention.ms is "7 d". */
+/** Formats a setting's raw number by the unit in its name's suffix: 604800000 for retention.ms is "7 d". */
 export function inWords(name: string, value: string): string {
   if (value === AS_RETENTION && name.includes("local.")) return `the value of ${name.replace("local.", "")}`;
   if (!/^-?\d+$/.test(value)) return "";

@@ -1,19 +1,21 @@
-// Where a look into a topic begins, as an address says it: `from` has the public API's words.
+// The start position of a topic view, as stored in the URL. `from` uses the values of the public API.
 
-/** A token is a place in each of several partitions, as one page gives it for the next. */
+/** A token is a position in each of several partitions, which one page returns for the next. */
 export type Start = "latest" | "start" | "offset" | "time" | "token";
 
 export interface StartAt {
   start: Start;
-  /** The number or the time that belongs to it; empty where none does. */
+  /** The number or time of the start position; empty if it has none. */
   detail: string;
-  /** An offset is one partition's. */
+  /** An offset applies to one partition. */
   partition: number | undefined;
 }
 
 export const LATEST_DEFAULT = 50;
 
-/** @param isSearch a search looks through all records while no start is chosen, and a list begins with the newest */
+/**
+ * @param isSearch without a start position, a search covers all records, and a list starts with the newest
+ */
 export function parseFrom(from: string | undefined, partition: number | undefined, isSearch = false): StartAt {
   if (from === undefined && isSearch) return { start: "start", detail: "", partition };
   if (from === undefined || /^-\d+$/.test(from)) return { start: "latest", detail: from?.slice(1) ?? String(LATEST_DEFAULT), partition };

@@ -4,13 +4,13 @@ import type { KeyAddress } from "../../api/table";
 import { textOf, toBase64, utf8 } from "../../decode/bytes";
 import { bytesOf } from "../../decode/reading";
 
-/** A path with this text would mean a directory. */
+/** In a path, this text would be a relative segment. */
 const DOTS = /^\.{1,2}$/;
 /** Servers and proxies reject these in a path. */
 const UNSAFE = /[\p{Cc}\\]/u;
 const NUMBER = /^-?\d+$/;
 
-/** Null for a key that no path can have. */
+/** Null for a key that cannot be written in a path. */
 export function addressOf(bytes: Uint8Array): KeyAddress | null {
   if (bytes.length === 0) return null;
   const text = textOf(bytes);
@@ -20,7 +20,7 @@ export function addressOf(bytes: Uint8Array): KeyAddress | null {
 
 export type NewKeyFormat = "string" | "int" | "long";
 
-/** The address of a typed key; null if it is empty, or no number where the format needs one. */
+/** The address of a typed key; null if it is empty, or not a number where the format requires one. */
 export function addressOfNew(typed: string, format: NewKeyFormat): KeyAddress | null {
   if (format === "string") return addressOf(utf8(typed));
   return NUMBER.test(typed) ? { segment: typed, format } : null;
@@ -35,7 +35,7 @@ export function editable(record: StoredRecord): string | null {
   return text === null || text.includes("\r") || text.includes("\0") ? null : text;
 }
 
-/** A key that changed between two pages is on both: its last record counts. */
+/** A key that changed between two pages is on both, and its last record wins. */
 export function lastOfEach(records: StoredRecord[]): StoredRecord[] {
   const byKey = new Map<string | undefined, StoredRecord>();
   for (const record of records) {

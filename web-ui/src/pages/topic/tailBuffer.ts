@@ -2,7 +2,7 @@ import type { StoredRecord } from "../../api/records";
 import { newestOf } from "./newest";
 
 const SHOWN_MAX = 500;
-/** At most so many records are added per redraw: the newest ones. */
+/** The maximum number of records added per render. The newest are kept. */
 const FRESH_MAX = 100;
 const RATE_WINDOW_MS = 3_000;
 
@@ -10,12 +10,12 @@ export interface TailView {
   records: StoredRecord[];
   seen: number;
   skipped: number;
-  /** Whether the server let records out, since this page was too slow. */
+  /** Whether the server skipped records because this page was too slow. */
   lost: boolean;
   perSecond: number;
 }
 
-/** What a live tail holds between two drawings. It is bounded whatever comes, and says what it left out. */
+/** Buffers a live tail between two renders. Its size is limited, and it reports the records that it drops. */
 export class TailBuffer {
   isPaused = false;
   private shown: StoredRecord[] = [];

@@ -1,7 +1,10 @@
-// Times as people type them and as the page shows them, in the browser's time zone; an address has them in ISO 8601.
+// Parses and formats times in the browser's time zone. The URL stores them in ISO 8601.
 import { clockMs, day, zone } from "../../format/times";
 
-/** What the gateway parses itself: numbers, durations, `@TIME`, and times with an offset. It also rejects the implausible ones. */
+/**
+ * The forms that the gateway parses itself: numbers, durations, `@TIME`, and times with an offset. It also rejects
+ * implausible values.
+ */
 const FOR_THE_GATEWAY = /^(?:s?@.+|-?(?:\d+(?:ms|[smhdw]))+|-?P[\dT-][\w.-]*|\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+(?:Z|[+-][\d:]+))$/i;
 const CLOCK = /^(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,](\d{1,3}))?)?$/;
 const LOCAL = /^(\d{4})-(\d{1,2})-(\d{1,2})(?:[T ]+(\S+))?$/;
@@ -9,9 +12,9 @@ const LOCAL = /^(\d{4})-(\d{1,2})-(\d{1,2})(?:[T ]+(\S+))?$/;
 export const TIME_EXAMPLES = "2026-12-23 21:04, 21:04 or 10m";
 
 /**
- * A typed time for the API. Local times are converted here, because the gateway would read them as UTC. Null if it is no time.
- *
- * @param isEnd whether a range ends there: a day alone is then in the range, and not its border
+ * Converts a typed time for the API. Local times are converted here, because the gateway would read them as UTC. Null
+ * if it is not a time.
+ * @param isEnd whether it ends a range, in which case a date without a time includes that whole day
  */
 export function readTime(typed: string, nowMs: number, isEnd = false): string | null {
   // The gateway accepts @ before a date, and would read the date as UTC.
@@ -23,7 +26,7 @@ export function readTime(typed: string, nowMs: number, isEnd = false): string | 
   if (clock !== null) {
     const now = new Date(nowMs);
     const today = new Date(now.getFullYear(), now.getMonth(), now.getDate(), ...clock).getTime();
-    // A time of today that is still to come is yesterday's.
+    // A time of day that is still in the future refers to yesterday.
     return iso(today <= nowMs ? today : new Date(now.getFullYear(), now.getMonth(), now.getDate() - 1, ...clock).getTime());
   }
   const local = LOCAL.exec(text);
@@ -46,13 +49,13 @@ function clockOf(text: string): Clock | null {
 
 const iso = (ms: number): string | null => (Number.isFinite(ms) && Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : null);
 
-/** How a time for the API was understood, with its zone; null for a duration or a number. */
+/** Shows how a time for the API was interpreted, with its zone; null for a duration or a number. */
 export function interpreted(word: string | null): string | null {
   const ms = word !== null && /^\d{4}-/.test(word) ? Date.parse(word) : Number.NaN;
   return word === null || Number.isNaN(ms) ? null : `${shownTime(word)} (${zone(ms)})`;
 }
 
-/** A time of an address as the page displays times, without the zeros at its end; anything else as it is. */
+/** Formats a time from the URL for display, without trailing zeros. Anything else is unchanged. */
 export function shownTime(word: string): string {
   const ms = /^\d{4}-/.test(word) ? Date.parse(word) : Number.NaN;
   if (Number.isNaN(ms)) return word;
@@ -60,8 +63,8 @@ export function shownTime(word: string): string {
 }
 
 /**
- * The same for a browser's picker, in whole seconds. It must be in the form that the browser normalizes to:
- * React would take the difference for an edit, and undo the time that was just picked.
+ * Formats a time for the browser's picker, in whole seconds. It must be in the browser's normalized form, or React
+ * would treat the difference as an edit and undo the time that was just picked.
  */
 export function pickerValue(word: string | undefined): string {
   const shown = word === undefined ? "" : shownTime(word);

@@ -5,7 +5,10 @@ import { parseRecord, type ReadQuery, readPath } from "../../api/records";
 import { evolve, NOTHING_YET, type Progress, type SearchEvent, type SearchRun } from "./searchRun";
 
 const DRAW_MS = 150;
-/** The browser holds what is found. Then a search waits until it is told to go on, as after many records. */
+/**
+ * The browser holds the results in memory. At this size a search pauses until the user continues it, as it does after
+ * many records.
+ */
 const FOUND_CHARS_MAX = 50_000_000;
 
 function eventsOf(events: StreamEvent[]): SearchEvent[] {
@@ -25,7 +28,10 @@ function eventsOf(events: StreamEvent[]): SearchEvent[] {
   return records.length === 0 ? rest : [{ kind: "found", records }, ...rest];
 }
 
-/** Runs a search; another query begins another one. Results are drawn a few times a second, however many come. */
+/**
+ * Runs a search, and restarts it when the query changes. Results are rendered a few times a second, regardless of their
+ * rate.
+ */
 export function useSearchRun(topic: string, query: ReadQuery): { run: SearchRun; stop: () => void; goOn: () => void } {
   const [run, setRun] = useState(NOTHING_YET);
   const latest = useRef<SearchRun>(NOTHING_YET);

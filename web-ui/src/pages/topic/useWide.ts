@@ -10,10 +10,10 @@ function useMedia(query: MediaQueryList): boolean {
   );
 }
 
-/** From here on a record has room beside the list. */
+/** From this width on, a record fits next to the list. */
 const wide = window.matchMedia("(min-width: 1100px)");
 export const useWide = (): boolean => useMedia(wide);
 
-/** A phone held upright. */
+/** A phone in portrait orientation. */
 const narrow = window.matchMedia("(max-width: 600px)");
 export const useNarrow = (): boolean => useMedia(narrow);

@@ -1,4 +1,4 @@
-// Which time the histogram of records shows, as an address says it: `1h`, or the two ends of what was dragged over.
+// The time range of the record histogram, as stored in the URL: `1h`, or the two ends of a dragged selection.
 import type { Volume } from "../../api/volume";
 
 export const SPANS = { "15m": 900_000, "1h": 3_600_000, "24h": 86_400_000, "7d": 604_800_000 } as const;
@@ -6,7 +6,7 @@ export type Span = keyof typeof SPANS;
 export const SPAN_NAMES = Object.keys(SPANS) as Span[];
 export const SPAN_DEFAULT: Span = "1h";
 
-/** Null for a stretch that was dragged over. */
+/** Null for a dragged selection. */
 export function namedSpan(span: string | undefined): Span | null {
   if (span === undefined) return SPAN_DEFAULT;
   return SPAN_NAMES.find((name) => name === span) ?? (stretch(span) === null ? SPAN_DEFAULT : null);
@@ -19,7 +19,7 @@ function stretch(span: string): { fromMs: number; toMs: number } | null {
   return fromMs < toMs ? { fromMs, toMs } : null;
 }
 
-/** What the server is asked. */
+/** The query string for the server. */
 export function volumeQuery(span: string | undefined): string {
   const name = namedSpan(span);
   if (name !== null) return `range=${SPANS[name]}`;
@@ -29,7 +29,10 @@ export function volumeQuery(span: string | undefined): string {
 
 const ZOOM_MS_MIN = 1_000;
 
-/** What to do when bars were dragged over: read that stretch, and show it if it is more than a moment. One bar is a place to read from. */
+/**
+ * The result of dragging over bars: read that range, and zoom in unless it is very short. A single bar is only a start
+ * position.
+ */
 export function chosenStretch(volume: Volume, one: number, other: number): { from: string; to: string | undefined; span: string | undefined } {
   const [first, last] = one <= other ? [one, other] : [other, one];
   const fromMs = volume.fromMs + first * volume.bucketMs;

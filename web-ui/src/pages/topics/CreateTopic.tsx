@@ -17,7 +17,7 @@ import styles from "./Topics.module.css";
 const NAME = /^[a-zA-Z0-9._-]{1,249}$/;
 const OFFERED = 20;
 
-/** What is left empty the cluster decides, and the request then does not name it. */
+/** An empty field is omitted from the request, so the cluster's default applies. */
 function wholeNumber(text: string): number | null | undefined {
   if (text.trim() === "") return null;
   const value = Number(readInteger(text));

@@ -9,16 +9,16 @@ import { taffrail } from "../../format/shell";
 import { inWords } from "../topic/settingWords";
 import styles from "./Topics.module.css";
 
-/** Creates and changes topics as a file says. The server tells what would change before anything is sent. */
+/** Creates and changes topics from a file. The server previews the changes before they are applied. */
 export function ImportTopics({ onClose }: { onClose: () => void }) {
   const clusterId = useClusterId();
   const [chosen, setChosen] = useState<File | null>(null);
   const change = chosen === null || clusterId === undefined ? null : importTopics(clusterId, chosen);
-  // A browser does not read a file again that was saved since it was chosen, so its content is kept.
+  // A browser cannot read a file that was modified after it was chosen, so its content is copied.
   const choose = async (file: File | undefined) => {
     if (file !== undefined) setChosen(new File([await file.arrayBuffer()], file.name, { type: "application/json" }));
   };
-  /** A browser says nothing when the same file is chosen again. */
+  /** A browser fires no event when the same file is chosen again. */
   const forget = (event: SyntheticEvent<HTMLInputElement>) => {
     event.currentTarget.value = "";
     setChosen(null);

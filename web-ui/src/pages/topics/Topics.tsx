@@ -69,7 +69,7 @@ const COLUMNS: Column<Topic>[] = [
   },
 ];
 
-/** Where nothing flows a zero would only be noise. */
+/** For an idle topic, a zero would only be noise. */
 function quiet(value: number, format: (value: number) => string) {
   return value < 0.05 ? <span className="soft">–</span> : format(value);
 }

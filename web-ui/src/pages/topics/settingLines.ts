@@ -1,8 +1,8 @@
-// Settings as people write them in a text: one in a line, as name=value.
+// Parses settings from text, one name=value per line.
 
 export interface SettingLines {
   settings: Record<string, string>;
-  /** What the first line that is none lacks; null when all are understood. */
+  /** The error in the first invalid line; null if all lines are valid. */
   problem: string | null;
 }
 

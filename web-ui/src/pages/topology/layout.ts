@@ -16,7 +16,7 @@ export interface Layout {
   width: number;
   height: number;
   racks: Rack[];
-  /** What is before the brokers: the gateways, and clients that speak Kafka by themselves. */
+  /** The clients of the brokers: the gateways, and native Kafka clients. */
   door: Box;
   gateways: Box[];
   controllers: Box[];
@@ -76,7 +76,10 @@ export function band(bytesPerS: number, mostPerS: number): number {
   return BAND_PX_MIN + (BAND_PX_MAX - BAND_PX_MIN) * Math.sqrt(bytesPerS / mostPerS);
 }
 
-/** A level curve from the right edge of one box to the left edge of another; `share` says where on the first edge. */
+/**
+ * A horizontal curve from the right edge of one box to the left edge of another. `share` is the position on the first
+ * edge.
+ */
 export function curve(from: Box, to: Box, shift = 0, share = 0.5): string {
   const [x1, y1] = [from.x + from.width, from.y + from.height * share + shift];
   const [x2, y2] = [to.x, to.y + to.height / 2 + shift];

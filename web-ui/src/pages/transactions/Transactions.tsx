@@ -20,7 +20,7 @@ import { NoneVisible } from "../../design/NoneVisible";
 const TICK_MS = 1_000;
 const NAMED_MAX = 3;
 
-/** The first partitions by name, each with its records from where the transaction begins. */
+/** The first partitions by name, each linked to its records from the start of the transaction. */
 function Partitions({ partitions }: Pick<OpenTransaction, "partitions">) {
   if (partitions.length === 0) return <span className="soft">none yet</span>;
   return (
@@ -38,7 +38,7 @@ function Partitions({ partitions }: Pick<OpenTransaction, "partitions">) {
   );
 }
 
-/** What is open, for how long, and what readers of committed records cannot reach for it. */
+/** The open transactions, their age, and the records that they hide from `read_committed` consumers. */
 export function Transactions() {
   const page = useLive<TransactionPage>("transactions");
   const clusterId = useClusterId();

@@ -2,7 +2,7 @@ import type { OpenTransaction } from "../../api/types";
 import type { Signal } from "../../design/Status";
 import { type ShellCommand, taffrail } from "../../format/shell";
 
-// Kafka's words for the state of an open transaction, and one for those that no coordinator knows.
+// Kafka's names for the states of an open transaction, and a state for those that no coordinator knows.
 const STATES: Record<string, { signal: Signal; words: string }> = {
   Ongoing: { signal: "ok", words: "open" },
   PrepareCommit: { signal: "ok", words: "committing" },
@@ -12,7 +12,7 @@ const STATES: Record<string, { signal: Signal; words: string }> = {
 
 export const stateOf = (state: string): { signal: Signal; words: string } => STATES[state] ?? { signal: "off", words: state };
 
-/** What readers cannot reach in its partitions, exact however large. */
+/** The number of records that it holds back in its partitions, as an exact integer of any size. */
 export const heldRecords = ({ partitions }: Pick<OpenTransaction, "partitions">): bigint => partitions.reduce((sum, { records }) => sum + BigInt(records ?? 0), 0n);
 
 export const nameOf = ({ id, producerId }: Pick<OpenTransaction, "id" | "producerId">): string => id ?? `of producer ${producerId}`;

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The {@code --name value} pairs of a load's command line. Wrong ones end the process with a
- * sentence, because a load with a wrong option would measure something else.
+ * The {@code --name value} pairs of a load generator's command line. An invalid option exits with
+ * an error message, because the run would otherwise measure the wrong thing.
  */
 public final class LoadOptions {
 

@@ -1,6 +1,6 @@
 /**
- * What the loads share: their command line. Each load is a process of its own with one main thread;
- * nothing here runs in a server.
+ * The command-line options shared by the load generators. Each generator is a separate process with
+ * one main thread; nothing here runs in a server.
  */
 @NullMarked
 package io.taffrail.bench;

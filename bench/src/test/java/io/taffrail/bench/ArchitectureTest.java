@@ -15,7 +15,7 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.bench");
 
     @Test
-    void loadsKnowServersByTheirWireOnly() {
+    void loadsDependOnlyOnTheWireProtocol() {
         noClasses()
                 .that()
                 .resideInAnyPackage(
@@ -37,7 +37,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void microBenchmarksSeeNoKafkaClass() {
+    void microBenchmarksUseNoKafkaClass() {
         noClasses()
                 .that()
                 .resideInAPackage("io.taffrail.bench.jmh")

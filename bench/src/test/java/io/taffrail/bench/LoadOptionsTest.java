@@ -16,30 +16,30 @@ class LoadOptionsTest {
     }
 
     @Test
-    void whatIsNotGivenIsTheDefault() {
+    void anOmittedOptionHasItsDefault() {
         assertThat(options().count("records", 5)).isEqualTo(5);
         assertThat(options().text("topic", "")).isEmpty();
     }
 
     @Test
-    void anUnknownNameIsRefusedWithTheKnownOnes() {
+    void anUnknownNameIsRejectedWithTheKnownOnes() {
         assertThatThrownBy(() -> options("--recrods", "7"))
                 .hasMessageContaining("--recrods")
                 .hasMessageContaining("--records");
     }
 
     @Test
-    void aNameWithoutValueIsRefused() {
+    void aNameWithoutValueIsRejected() {
         assertThatThrownBy(() -> options("--topic")).hasMessageContaining("--topic");
     }
 
     @Test
-    void aMissingNameIsAskedFor() {
+    void aMissingOptionIsReported() {
         assertThatThrownBy(() -> options().text("topic")).hasMessageContaining("--topic");
     }
 
     @Test
-    void aCountBelowOneIsRefused() {
+    void aCountBelowOneIsRejected() {
         assertThatThrownBy(() -> options("--records", "0").count("records", 1))
                 .hasMessageContaining("below 1");
     }

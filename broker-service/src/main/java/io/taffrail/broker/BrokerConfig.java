@@ -13,22 +13,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker is told at its start; concluded once, and then fixed.
- *
+ * The broker's startup configuration, resolved once and then immutable.
  * @param nodeId from 0 to 999
  * @param host the address to listen on
- * @param port the port to listen on; 0 takes a free one
- * @param advertisedHost where clients find the broker
- * @param advertisedPort where clients find the broker; 0 for the port that it listens on
- * @param furtherListeners for clients that know the broker by another name
- * @param rack where the broker stands, for spreading replicas; null when that does not matter
- * @param logDirectories one for each disk
- * @param controllers every controller
- * @param loops how many loops share the partitions
+ * @param port the port to listen on; 0 selects a free port
+ * @param advertisedHost the host that clients connect to
+ * @param advertisedPort the port that clients connect to; 0 for the bound port
+ * @param furtherListeners additional listeners, for clients that reach the broker under another
+ * name
+ * @param rack the broker's rack, for replica placement; null if none
+ * @param logDirectories one per disk
+ * @param controllers the addresses of all controllers
+ * @param loops the number of event loops that run the partitions
  * @param properties Kafka's broker settings, such as {@code num.partitions}
- * @param maintenanceMs how often logs are looked after: late syncs, deleted files, checkpoints
+ * @param maintenanceMs the interval of log maintenance: deferred syncs, file deletion and
+ * checkpoints
  * @param diskFreeBytesMin the free space below which producers are rejected; -1 for the default
- * @param acceptedLosses the tokens of start-up checks that an operator overrides
+ * @param acceptedLosses the tokens of the startup checks that the operator overrides
  */
 public record BrokerConfig(
         int nodeId,
@@ -71,9 +72,8 @@ public record BrokerConfig(
     }
 
     /**
-     * What the broker tells of itself.
-     *
-     * @param endpoints where clients find it; empty before it listens
+     * The properties that the broker reports about itself.
+     * @param endpoints the advertised endpoints; empty before the broker listens
      */
     NodeFacts facts(List<Endpoint> endpoints) {
         var listeners = new ArrayList<String>();

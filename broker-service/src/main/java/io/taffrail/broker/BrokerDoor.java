@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Where a broker's clients come in: one address, and one for each name that others know it by. */
+/**
+ * The broker's Kafka listeners: the default listener and one for each additional advertised name.
+ */
 final class BrokerDoor implements AutoCloseable {
 
     private final WireServer server;
@@ -34,9 +36,10 @@ final class BrokerDoor implements AutoCloseable {
     }
 
     /**
-     * @param guests what other roles of the process answer, before the broker's own handlers
-     * @param images the metadata as this node knows them
-     * @param access the rules that hold on this node
+     * @param guests the handlers of other roles in this process, which take precedence over the
+     * broker's own
+     * @param images this node's current metadata image
+     * @param access the access rules in effect on this node
      */
     static BrokerDoor open(
             BrokerConfig config,
@@ -77,7 +80,7 @@ final class BrokerDoor implements AutoCloseable {
         return new BrokerDoor(server, List.copyOf(endpoints));
     }
 
-    /** What clients are told, its first listener first. */
+    /** The advertised endpoints, starting with the default listener. */
     List<Endpoint> endpoints() {
         return endpoints;
     }
@@ -86,7 +89,7 @@ final class BrokerDoor implements AutoCloseable {
         return server.port();
     }
 
-    /** Bytes of requests that are being answered. */
+    /** The total size in bytes of the requests in flight. */
     long heldRequestBytes() {
         return server.heldRequestBytes();
     }

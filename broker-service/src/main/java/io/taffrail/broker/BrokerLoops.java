@@ -10,13 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads of a broker that own state.
- *
- * @param link to the controller
- * @param isr what is proposed of in-sync replicas
- * @param schemas the schema registry's topic
- * @param checkpoints writes them, so that their syncs delay no heartbeat
- * @param partitions among which these are spread
+ * The event loops that own the broker's state.
+ * @param link runs the controller link
+ * @param isr sends ISR change proposals
+ * @param schemas reads the schema registry's topic
+ * @param checkpoints writes checkpoints, so that their syncs do not delay heartbeats
+ * @param partitions the loops over which the partitions are distributed
  */
 record BrokerLoops(Loop link, Loop isr, Loop schemas, Loop checkpoints, List<Loop> partitions) {
 
@@ -35,7 +34,8 @@ record BrokerLoops(Loop link, Loop isr, Loop schemas, Loop checkpoints, List<Loo
     }
 
     private static Loop loop(String name, Clock clock) {
-        // A task that throws has left its state half changed; going on could acknowledge nonsense.
+        // A task that throws leaves its state inconsistent; continuing could acknowledge invalid
+        // data.
         return new ThreadLoop(
                 name,
                 MAILBOX_LIMIT,

@@ -56,8 +56,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A broker, put together: the link to the controller, the log directories, the partitions that
- * follow the metadata image, and the listener.
+ * Assembles a broker: the controller link, the log directories, the partitions that follow the
+ * metadata image, and the listeners.
  */
 public final class BrokerNode implements AutoCloseable {
 
@@ -65,7 +65,7 @@ public final class BrokerNode implements AutoCloseable {
     private static final long HEARTBEAT_MS = 500;
     private static final long RETRY_MS = 100;
 
-    /** Four, between those to the controller and those to other brokers. */
+    /** The first of four lanes, between the lanes to the controller and those to other brokers. */
     private static final int TRANSACTION_LANES = 4;
 
     private final BrokerConfig config;
@@ -99,9 +99,9 @@ public final class BrokerNode implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * @param disk told how long appends and syncs take
-     * @param listener where other roles of the process join this one's
-     * @param security how it connects to other nodes, and what its listeners ask of clients
+     * @param disk receives append and sync latencies
+     * @param listener the listener shared with the other roles of this process
+     * @param security the settings for connections to other nodes and for client authentication
      */
     public BrokerNode(
             BrokerConfig config,
@@ -143,7 +143,10 @@ public final class BrokerNode implements AutoCloseable {
                         loops.link());
     }
 
-    /** Starts; {@link #ready} tells when the broker serves, or why it cannot. */
+    /**
+     * Starts the broker. {@link #ready} completes when it serves requests, or fails with the reason
+     * why it cannot.
+     */
     public void start() {
         SettingsWarnings.of(config.properties()).forEach(LOG::warn);
         link.discover(security)
@@ -188,7 +191,8 @@ public final class BrokerNode implements AutoCloseable {
                             clock,
                             CompactorSettings.of(link.image(), configs(link.image())));
             compactor = compacting;
-            // Before any client comes: until then the rules are those of this node's file.
+            // Before any client connects: until this call, only the rules in this node's
+            // configuration file apply.
             access.follow(link.image());
             link.listen(image -> {
                 access.follow(image);
@@ -281,7 +285,7 @@ public final class BrokerNode implements AutoCloseable {
                                 link::refresh)));
     }
 
-    /** The first partition of the topic with that id, if it is here. */
+    /** Partition 0 of the topic with that ID, if this broker hosts it. */
     private @Nullable Partition first(UUID topicId) {
         Partitions local = partitions;
         return local == null ? null : local.find(topicId, 0);
@@ -305,7 +309,7 @@ public final class BrokerNode implements AutoCloseable {
                 image, config.nodeId(), config.properties(), config.facts(endpoints));
     }
 
-    /** On the link's loop, before it follows any newer image. */
+    /** Runs on the link's loop, before any newer image is applied. */
     private void onCaughtUp() {
         LogDirStore logs = store;
         Partitions local = partitions;
@@ -325,52 +329,52 @@ public final class BrokerNode implements AutoCloseable {
         return link.image();
     }
 
-    /** The partitions that are here; empty before the broker has found its cluster. */
+    /** The partitions hosted here; empty before the broker has discovered its cluster. */
     public List<Partition> partitions() {
         Partitions local = partitions;
         return local == null ? List.of() : List.copyOf(local.all());
     }
 
-    /** Null before the broker has found its cluster. */
+    /** Null before the broker has discovered its cluster. */
     public @Nullable Queues queues() {
         return queues;
     }
 
-    /** What went in and out since the start. */
+    /** Inbound and outbound traffic since startup. */
     public Traffic traffic() {
         return traffic;
     }
 
-    /** How often the in-sync replicas of what this broker leads have changed. */
+    /** The ISR change counts of the partitions that this broker leads. */
     public IsrChanges isrChanges() {
         return isrChanges;
     }
 
-    /** What its compactor has done; null before the broker has found its cluster. */
+    /** The compactor's statistics; null before the broker has discovered its cluster. */
     public @Nullable CompactorActivity compactorActivity() {
         Compactor running = compactor;
         return running == null ? null : running.activity();
     }
 
-    /** The disks of its directories; empty before the broker has found its cluster. */
+    /** The disk usage of each log directory; empty before the broker has discovered its cluster. */
     public List<LogStore.DirectoryUse> disks() {
         LogDirStore logs = store;
         return logs == null ? List.of() : logs.disks();
     }
 
-    /** Whether that one of {@link #disks} rejects producers for lack of space. */
+    /** Whether this directory, one of {@link #disks}, rejects producers for lack of space. */
     public boolean isFull(String directory) {
         LogDirStore logs = store;
         return logs != null && logs.fullDirectories().contains(directory);
     }
 
-    /** How many directories its log directories hold besides the logs of replicas. */
+    /** The number of subdirectories of the log directories that are not replica logs. */
     public int strayCount() {
         LogDirStore logs = store;
         return logs == null ? 0 : logs.strayCount();
     }
 
-    /** The port that the broker listens on, or -1 while it does not. */
+    /** The bound port, or -1 if the broker is not listening. */
     public int port() {
         BrokerDoor open = door;
         return open == null ? -1 : open.port();
@@ -381,7 +385,9 @@ public final class BrokerNode implements AutoCloseable {
         return open == null ? 0 : open.heldRequestBytes();
     }
 
-    /** Leaves the cluster, then closes the logs so that the next start has nothing to check. */
+    /**
+     * Leaves the cluster, then closes the logs cleanly so that the next start needs no recovery.
+     */
     @Override
     public void close() {
         if (!beginToClose()) {
@@ -402,7 +408,10 @@ public final class BrokerNode implements AutoCloseable {
         loops.close();
     }
 
-    /** Without the lock afterwards: the link's loop, which is waited for, may be about to open. */
+    /**
+     * The rest of the shutdown runs without the lock: it waits for the link's loop, which may be
+     * about to open the broker.
+     */
     private synchronized boolean beginToClose() {
         boolean isFirst = !isClosed;
         isClosed = true;

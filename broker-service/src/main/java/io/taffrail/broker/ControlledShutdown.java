@@ -18,24 +18,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops a broker without a pause for its clients: others lead what it led, and clients that had
- * asked it for something has been told so, before it closes a connection; and its logs are left
- * whole.
+ * Stops a broker without a pause for its clients. Before any connection is closed, leadership moves
+ * to other brokers and clients with pending requests are notified. The logs are closed cleanly.
  */
 final class ControlledShutdown {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControlledShutdown.class);
     private static final long LEAVE_MS = 10_000;
 
-    /** What was on its way here is told as well; longer than a request takes, and hardly more. */
+    /**
+     * Lets in-flight requests get their error response too; slightly longer than a request takes.
+     */
     private static final long LINGER_MS = 100;
 
     private ControlledShutdown() {}
 
     /**
-     * Waits for that, within a bound.
-     *
-     * @param partitions null before there are any
+     * Waits, with a timeout, until leadership has moved.
+     * @param partitions null if not created yet
      */
     static void take(ControllerLink link, @Nullable Partitions partitions) {
         try {
@@ -59,10 +59,9 @@ final class ControlledShutdown {
     }
 
     /**
-     * Closes the logs so that the next start has nothing to check.
-     *
-     * @param compactor ends first, since it reads them
-     * @param logs null before there are any
+     * Closes the logs cleanly so that the next start needs no recovery.
+     * @param compactor stopped first, because it reads the logs
+     * @param logs null if not opened yet
      */
     static void closeLogs(
             @Nullable Compactor compactor,

@@ -14,18 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a broker does again and again for as long as it runs: it looks whether it has been paused or
- * deposed, whether followers have fallen behind, and does what time brings to logs. All of it but
- * the checkpoints on the link's loop.
+ * The broker's periodic tasks: detecting process pauses, lost leadership and lagging followers, and
+ * time-based log maintenance. All except checkpointing run on the link's loop.
  */
 final class PeriodicTasks {
 
-    /** Between two looks whether time has passed unseen. */
+    /** The interval between checks for a process pause. */
     static final long BEAT_MS = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTasks.class);
 
-    /** The first look at retention waits for the start to be over, as Kafka's does. */
+    /** As in Kafka, the first retention check is delayed until startup is over. */
     private static final long FIRST_RETENTION_MS = 30_000;
 
     private static final long SPACE_CHECK_MS = 500;
@@ -46,8 +45,7 @@ final class PeriodicTasks {
     private boolean hasRetained;
 
     /**
-     * What of the broker's settings counts here, as of the newest image.
-     *
+     * The broker settings that these tasks use, from the latest image.
      * @param replicaLagMaxMs {@code replica.lag.time.max.ms}
      * @param retentionCheckMs {@code log.retention.check.interval.ms}
      * @param producerExpirationMs {@code producer.id.expiration.ms}
@@ -83,7 +81,7 @@ final class PeriodicTasks {
         this.maintenanceMs = maintenanceMs;
     }
 
-    /** Begins all of them; they end with the loop. Any thread. */
+    /** Starts all tasks; they stop with their loop. Thread-safe. */
     void begin() {
         loop.schedule(maintenanceMs, this::maintain);
         retainLater();
@@ -128,7 +126,7 @@ final class PeriodicTasks {
                 });
     }
 
-    /** In steps, so that a change of the interval need not wait for the end of the old one. */
+    /** Waits in steps, so that a new interval takes effect before the old one has elapsed. */
     private void retainLater() {
         long intervalMs = settings.get().retentionCheckMs();
         long waitMs = hasRetained ? intervalMs : Math.min(intervalMs, FIRST_RETENTION_MS);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the log directories at a start, and checks the logs after a crash. */
+/** Opens the log directories at startup, and recovers the logs after a crash. */
 final class Recovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -35,7 +35,7 @@ final class Recovery {
     private Recovery() {}
 
     /**
-     * @param image the metadata before this process has registered
+     * @param image the metadata from before this process registered
      * @throws IOException with the reason and the remedy, if the broker must not start
      */
     static LogDirStore openLogs(
@@ -84,7 +84,7 @@ final class Recovery {
         }
     }
 
-    /** At once, so that a start logs what it has recovered. */
+    /** Recovers the logs eagerly, so that the result is logged at startup. */
     static void begin(LogDirStore logs, Partitions local) {
         List<CompletableFuture<?>> opening = new ArrayList<>();
         for (Partition partition : local.all()) {

@@ -4,7 +4,7 @@ import io.taffrail.broker.replication.DeposedLeaderRule;
 import io.taffrail.kernel.config.SessionTimeout;
 import io.taffrail.kernel.metadata.MetadataImage;
 
-/** For how long a broker may hear of nothing before it doubts that it leads. */
+/** The timeouts after which a broker without contact must confirm that it is still the leader. */
 final class SilenceBounds {
 
     /** Several times the longest pause between two fetches of a follower. */
@@ -12,7 +12,7 @@ final class SilenceBounds {
 
     private SilenceBounds() {}
 
-    /** A broker must notice that it was silent before its leaderships can be another's. */
+    /** A broker must detect its own pause before its partitions can get a new leader. */
     static long ofBrokerMs(MetadataImage image) {
         return SessionTimeout.ms(image) / 2;
     }

@@ -16,7 +16,7 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.broker");
 
     @Test
-    void theBrokerKnowsNoOtherService() {
+    void theBrokerDependsOnNoOtherService() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -50,7 +50,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theStorageEngineSeesNoNetwork() {
+    void theStorageEngineDoesNotDependOnTheNetwork() {
         noClasses()
                 .that()
                 .resideInAPackage("..storage..")
@@ -66,7 +66,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theRulesOfReplicationDoNoInputOrOutput() {
+    void theReplicationRulesDoNoIo() {
         noClasses()
                 .that()
                 .resideInAPackage("..replication..")

@@ -33,11 +33,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail acl list|add|remove}: who may do what. */
+/** {@code taffrail acl list|add|remove}: manages ACLs. */
 @Command(name = "acl", description = "List, add and remove ACLs.")
 final class AclCommand {
 
-    /** What an ACL is about; the same for adding and removing. */
+    /** The arguments that specify ACLs, shared by add and remove. */
     static final class About {
         @Parameters(
                 index = "0",

@@ -69,8 +69,8 @@ record AdminView(Admin admin, boolean isReadCommitted) implements ClusterView {
 
     @Override
     public Map<Partition, Long> offsetsAt(Collection<Partition> partitions, long timestampMs) {
-        // The ends come first: a record that arrives between the requests is then found by its
-        // time.
+        // Get the end offsets first: a record that arrives between the requests is then found by
+        // its timestamp.
         Map<Partition, Long> offsets = endOffsets(partitions);
         offsets(partitions, OffsetSpec.forTimestamp(timestampMs))
                 .forEach((partition, offset) -> {

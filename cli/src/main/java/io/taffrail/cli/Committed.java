@@ -7,7 +7,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** What a group has committed, without the gaps that the protocol answers with. */
+/**
+ * A group's committed offsets, without the null entries that the protocol returns for partitions
+ * without one.
+ */
 final class Committed {
 
     private Committed() {}

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** How far a partition is compacted, in columns: what a gateway says of it in version 3. */
+/** Formats a partition's compaction status, from the gateway's v3 API, as table columns. */
 final class CompactionCells {
 
     static final List<String> HEADER = List.of("DIRTY", "SAVED", "COMPACTED");
@@ -14,7 +14,7 @@ final class CompactionCells {
     private CompactionCells() {}
 
     /**
-     * @param compaction null while the leader does not tell it
+     * @param compaction null if the leader has not reported it
      */
     static List<String> of(@Nullable JsonNode compaction) {
         if (compaction == null) {

@@ -31,7 +31,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail consume TOPIC}: prints records until it is interrupted, or told to stop. */
+/**
+ * {@code taffrail consume TOPIC}: prints records until it is interrupted or reaches a stop
+ * condition.
+ */
 @Command(
         name = "consume",
         description = "Print the records of a topic.",
@@ -141,7 +144,7 @@ final class ConsumeCommand implements Callable<Integer> {
             return 0;
         }
         KafkaConsumer<byte[], byte[]> consumer = consumer();
-        // The consumer is closed first, which is when it leaves its group.
+        // Close the consumer first, so that it leaves its group.
         try (var _ = new Interruption(consumer::wakeup)) {
             try {
                 read(consumer, start, format);
@@ -188,7 +191,7 @@ final class ConsumeCommand implements Callable<Integer> {
                 properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /** The gateway searches; Kafka's protocol only tells where to begin and to end. */
+    /** The gateway runs the search; the Kafka protocol only provides the start and end offsets. */
     private void search(StartOffset start, RecordFormat format) throws InterruptedException {
         Map<TopicPartition, Long> starts;
         Map<TopicPartition, Long> ends;
@@ -205,7 +208,7 @@ final class ConsumeCommand implements Callable<Integer> {
                         count,
                         record -> {
                             print(System.out, format, record);
-                            // The reader of the output may have gone, as `head` does.
+                            // The reader of the output may have exited, as `head` does.
                             return !System.out.checkError();
                         });
     }

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The CSV mode of {@code produce}: its options, and the reading of its file. */
+/** The options and the file reader for the CSV mode of {@code produce}. */
 final class CsvInput {
-    /** A row may be larger than its record, which an encoding or compression shortens. */
+    /** A row may be larger than its record, because serialization or compression shrinks it. */
     private static final int ROW_CHARS_MAX = 8 << 20;
 
     @Option(

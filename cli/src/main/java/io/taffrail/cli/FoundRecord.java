@@ -104,7 +104,7 @@ final class FoundRecord {
         return headers;
     }
 
-    /** Text, an object with base64, or null. */
+    /** Decodes a string, an object with base64, or null. */
     private static byte @Nullable [] bytes(JsonNode json) {
         if (json.isNull() || json.isMissingNode()) {
             return null;

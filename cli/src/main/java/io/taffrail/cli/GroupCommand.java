@@ -176,7 +176,7 @@ final class GroupCommand {
         return json;
     }
 
-    /** An active member would continue at its own position, and commit over the new offsets. */
+    /** An active member would continue at its own position and overwrite the new offsets. */
     static void requireInactive(Admin admin, String name, AclOperation operation) {
         ConsumerGroupDescription group = group(admin, name);
         Permissions.require(group.authorizedOperations(), operation, "group " + name);

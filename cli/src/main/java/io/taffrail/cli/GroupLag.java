@@ -20,8 +20,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a group is behind, in records and in time. The time is the age of the first record that
- * it has not read.
+ * Computes a group's lag in records and in time. The time lag is the age of the first unread
+ * record.
  */
 final class GroupLag {
 
@@ -31,12 +31,11 @@ final class GroupLag {
     private GroupLag() {}
 
     /**
-     * One partition of a group.
-     *
+     * The lag of a group in one partition.
      * @param committed null without a commit; the count then covers the whole log, and the age is
-     *     unknown
-     * @param nextOffset the log has no unread record before it
-     * @param ageMs of the first unread record; 0 if there is none, -1 if it is unknown
+     * unknown
+     * @param nextOffset the log has no unread record before this offset
+     * @param ageMs the age of the first unread record; 0 if there is none, -1 if it is unknown
      */
     record Lag(@Nullable Long committed, long nextOffset, long endOffset, long ageMs) {
         Lag {
@@ -52,7 +51,7 @@ final class GroupLag {
         }
     }
 
-    /** By topic, then by partition. */
+    /** Returns the lags sorted by topic and partition. */
     static Map<TopicPartition, Lag> of(
             Admin admin,
             Properties connection,
@@ -91,7 +90,7 @@ final class GroupLag {
         return offsets(admin, partitions, spec, new ListOffsetsOptions());
     }
 
-    /** What an open transaction holds back cannot be read yet, and is no lag. */
+    /** Records behind an open transaction cannot be read yet, and do not count as lag. */
     static Map<TopicPartition, Long> readableEnds(Admin admin, Set<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
         return offsets(

@@ -26,7 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail group reset GROUP --to …}: shows before and after, and does it when told to. */
+/**
+ * {@code taffrail group reset GROUP --to …}: shows the old and new offsets, and applies them with
+ * {@code --execute}.
+ */
 @Command(
         name = "reset",
         description =

@@ -4,9 +4,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Handles Ctrl-C and SIGTERM: wakes commands that wait for records, and keeps the process until it
- * has cleaned up. A member that does not leave its group would keep its partitions until its
- * session ends.
+ * Handles Ctrl-C and SIGTERM: wakes a command that is waiting for records, and delays the exit
+ * until it has cleaned up. A member that does not leave its group would keep its partitions until
+ * its session expires.
  */
 final class Interruption implements AutoCloseable {
 
@@ -41,7 +41,7 @@ final class Interruption implements AutoCloseable {
         }
     }
 
-    /** The clean-up is complete: the process may end. */
+    /** Signals that the cleanup is complete and the process may exit. */
     @Override
     public void close() {
         cleanedUp.countDown();

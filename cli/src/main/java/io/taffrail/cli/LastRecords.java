@@ -12,27 +12,27 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Finds where the last records of partitions begin when some offsets have none, such as the ends of
- * transactions. It reads the end of each log, and more of it until it has counted enough.
- *
- * @param starts where the logs begin
- * @param ends where they end for this consumer
+ * Finds the offset of the last N records of each partition when some offsets have no record, such
+ * as transaction markers. It reads the tail of each log, and widens the range until it has counted
+ * enough records.
+ * @param starts the log start offsets
+ * @param ends the end offsets for this consumer
  */
 record LastRecords(
         Consumer<?, ?> consumer, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
 
-    /** For more records than that offsets are counted: it would read too much. */
+    /** Above this count, offsets are counted instead of records, to limit the amount read. */
     static final int COUNT_MAX = 10_000;
 
-    /** How many offsets of a log are looked through when hardly any has a record. */
+    /** The number of offsets after which the scan of a sparse log stops widening. */
     private static final long OFFSETS_MAX = 1_000_000;
 
-    /** How much more of a log is read each time. */
+    /** The factor by which the range grows in each pass. */
     private static final int WIDER = 8;
 
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** The offset in each partition with which so many of its last records begin. */
+    /** Returns the offset at which the last {@code count} records of each partition start. */
     Map<TopicPartition, Long> find(int count) {
         Map<TopicPartition, Long> found = new HashMap<>();
         Set<TopicPartition> sought = new HashSet<>(ends.keySet());
@@ -66,7 +66,10 @@ record LastRecords(
         return Math.max(start(partition), end(partition) - span);
     }
 
-    /** The offsets of the last records, at most so many, among the last offsets. */
+    /**
+     * Returns the offsets of at most {@code count} last records within the last {@code span}
+     * offsets.
+     */
     private Map<TopicPartition, Deque<Long>> read(
             Set<TopicPartition> partitions, long span, int count) {
         Map<TopicPartition, Deque<Long>> read = new HashMap<>();

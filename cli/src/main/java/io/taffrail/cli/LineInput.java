@@ -20,7 +20,9 @@ final class LineInput {
     private final Predicate<String> canBeRecord;
     private final BiConsumer<String, String> sink;
 
-    /** Blank lines wait here until the first other line shows whether the text is NDJSON. */
+    /**
+     * Blank lines are held here until the first non-blank line shows whether the text is NDJSON.
+     */
     private final List<Runnable> leadingBlanks = new ArrayList<>();
 
     private @Nullable Boolean isJson;
@@ -28,7 +30,7 @@ final class LineInput {
 
     /**
      * @param canBeRecord tests a blank line
-     * @param sink takes a line, and its place for an error message
+     * @param sink receives a line and its location for error messages
      */
     LineInput(Predicate<String> canBeRecord, BiConsumer<String, String> sink) {
         this.canBeRecord = canBeRecord;

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Names the topic that does not exist, since Kafka's error has no name. */
+/** Describes topics, and names a missing topic in the error, which Kafka's exception does not. */
 final class MissingTopic {
 
     private MissingTopic() {}
@@ -36,14 +36,14 @@ final class MissingTopic {
     }
 
     /**
-     * @throws CommandFailure when the cluster has no such topic
+     * @throws CommandFailure if the topic does not exist
      */
     static TopicDescription describe(Admin admin, String topic) {
         return Objects.requireNonNull(describe(admin, List.of(topic)).get(topic));
     }
 
     /**
-     * @throws CommandFailure with the first that the cluster does not have
+     * @throws CommandFailure for the first topic that does not exist
      */
     static Map<String, TopicDescription> describe(Admin admin, Collection<String> topics) {
         var asked =

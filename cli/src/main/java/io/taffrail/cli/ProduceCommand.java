@@ -277,13 +277,13 @@ final class ProduceCommand implements Callable<Integer> {
                 : blankLine.contains(keySeparator);
     }
 
-    /** Where records go, each as it is read. */
+    /** Receives each record as it is read. */
     private interface Sink {
         void accept(ProducerRecord<byte[], byte[]> record, String place);
     }
 
     /**
-     * @param place its place in the input, for an error message
+     * @param place the location in the input, for error messages
      */
     private void read(byte[] text, String place, Sink sink) {
         if (keySeparator == null) {
@@ -333,7 +333,7 @@ final class ProduceCommand implements Callable<Integer> {
         accept(row.key() == null ? utf8(key) : row.key(), row.value(), "line " + row.line(), sink);
     }
 
-    /** Passes a record on as it is to be stored. */
+    /** Serializes a record and passes it to the sink. */
     private void accept(
             byte @Nullable [] recordKey, byte @Nullable [] value, String place, Sink sink) {
         var record =

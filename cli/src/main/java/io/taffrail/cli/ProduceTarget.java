@@ -95,8 +95,8 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
     }
 
     /**
-     * @param isCompressed whether only the broker can tell that a record exceeds a small limit
-     * @param place in the input, for the message
+     * @param isCompressed if true, only the broker can tell whether a record exceeds a small limit
+     * @param place the location in the input, for error messages
      */
     void check(ProducerRecord<byte[], byte[]> record, boolean isCompressed, String place) {
         if (record.partition() != null && partitionCount > 0) {
@@ -144,7 +144,7 @@ record ProduceTarget(String topic, int partitionCount, int batchBytesMax, boolea
         return field == null ? 1 : varintBytes(field.length) + field.length;
     }
 
-    /** Seven bits per byte, of which the first holds the sign. */
+    /** Seven bits per byte, plus one bit for the sign. */
     private static long varintBytes(long length) {
         return (Long.SIZE - Long.numberOfLeadingZeros(length)) / 7 + 1L;
     }

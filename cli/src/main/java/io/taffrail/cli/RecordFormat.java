@@ -16,8 +16,8 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a record is printed, in kcat's words: %t topic, %p partition, %o offset, %T timestamp in
- * milliseconds, %k key, %v or %s value, %h headers, %K and %S sizes in bytes (-1 for none); \n, \t
+ * Formats a record with kcat's syntax: %t topic, %p partition, %o offset, %T timestamp in
+ * milliseconds, %k key, %v or %s value, %h headers, %K and %S sizes in bytes (-1 for null); \n, \t
  * and \\ as in C.
  */
 final class RecordFormat {
@@ -28,7 +28,7 @@ final class RecordFormat {
         this.pattern = pattern;
     }
 
-    /** Keys, values and headers are the bytes that were stored, text or not. */
+    /** Keys, values and headers are printed as stored, even if they are not text. */
     byte[] print(ConsumerRecord<byte[], byte[]> record) {
         var out = new ByteArrayOutputStream();
         for (int i = 0; i < pattern.length(); i++) {
@@ -50,7 +50,7 @@ final class RecordFormat {
         return out.toByteArray();
     }
 
-    /** As HTTP writes it: what is not text is {@code {"base64": "…"}}. */
+    /** Uses the format of the HTTP API, in which binary data is {@code {"base64": "…"}}. */
     static Map<String, @Nullable Object> json(ConsumerRecord<byte[], byte[]> record) {
         var byName = new LinkedHashMap<String, List<@Nullable Object>>();
         List<List<@Nullable Object>> inOrder = new ArrayList<>();

@@ -25,14 +25,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a consumer's records until it reaches its end, and commits only what was printed. */
+/** Prints a consumer's records up to the end offsets, and commits only printed records. */
 final class RecordLoop implements ConsumerRebalanceListener {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final long COMMIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** How long the reader of a pipe gets to take what it wants and exit. */
+    /** The time that the reader of a pipe gets to consume its input and exit. */
     private static final long READER_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Cluster cluster;
@@ -133,7 +133,7 @@ final class RecordLoop implements ConsumerRebalanceListener {
                     && isCommitDue
                     && printedSinceCommit > 0
                     && record == records.getLast()) {
-                // A pipe accepts records that its reader never takes, as with `head`. If that
+                // A pipe accepts records that its reader never reads, as with `head`. If that
                 // reader has exited, writing the last record fails, and nothing is committed.
                 out.flush();
                 LockSupport.parkNanos(READER_NS);
@@ -172,8 +172,7 @@ final class RecordLoop implements ConsumerRebalanceListener {
 
     /**
      * Fails if no broker is reachable.
-     *
-     * @return whether a consumer that has an end will get no partition
+     * @return whether a consumer with end offsets will be assigned no partition
      */
     private boolean probe(boolean hasEnd) {
         try (Admin admin = cluster.admin()) {

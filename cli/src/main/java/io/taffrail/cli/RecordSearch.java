@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Has a gateway search a range of a topic, and passes on what it finds. When the connection breaks
- * or a partition has no leader for a while, the search continues from the last position.
+ * Searches a range of a topic through a gateway, and passes on the matches. If the connection
+ * breaks or a partition is temporarily without a leader, the search resumes from the last position.
  */
 final class RecordSearch {
 
@@ -33,7 +33,7 @@ final class RecordSearch {
     private final String isolation;
 
     /**
-     * @param isolation committed or uncommitted, as gateways call it
+     * @param isolation the gateway's isolation parameter: committed or uncommitted
      */
     RecordSearch(
             GatewayClient gateway,
@@ -49,9 +49,9 @@ final class RecordSearch {
     }
 
     /**
-     * @param limit how many records at most
-     * @param found takes a record, and tells whether to go on
-     * @throws CommandFailure when the gateway refuses, or cannot be reached again
+     * @param limit the maximum number of records
+     * @param found receives a record, and returns whether to continue
+     * @throws CommandFailure if the gateway rejects the search or remains unreachable
      */
     void run(
             Map<TopicPartition, Long> starts,
@@ -96,7 +96,7 @@ final class RecordSearch {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Positions as the gateway writes them: {@code orders:0=43,1=17}. */
+    /** Formats offsets as a gateway token: {@code orders:0=43,1=17}. */
     private String token(Map<TopicPartition, Long> offsets) {
         var byNumber = new TreeMap<Integer, Long>();
         offsets.forEach((each, offset) -> byNumber.put(each.partition(), offset));
@@ -105,7 +105,7 @@ final class RecordSearch {
                 .collect(Collectors.joining(",", topic + ":", ""));
     }
 
-    /** What is known of a search over all its connections. */
+    /** The state of a search across all its connections. */
     private static final class Run {
         private final SearchProgressBar progress = new SearchProgressBar();
         private final Predicate<ConsumerRecord<byte[], byte[]>> found;
@@ -144,7 +144,7 @@ final class RecordSearch {
             }
         }
 
-        /** What can pass is tried again. */
+        /** Retriable errors are retried. */
         private void fail(JsonNode data) {
             JsonNode error = data.path("error");
             String message = error.path("message").asString("the search failed");

@@ -7,7 +7,7 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Shows on standard error how far a search is, if that is a terminal. */
+/** Shows the progress of a search on standard error, if that is a terminal. */
 final class SearchProgressBar implements AutoCloseable {
 
     private static final String CLEARED_LINE = "\r\u001b[K";
@@ -19,7 +19,7 @@ final class SearchProgressBar implements AutoCloseable {
     private long passed;
 
     /**
-     * @param progress as the gateway tells it; a search that was resumed counts from 0 again
+     * @param progress as reported by the gateway; a resumed search counts from 0 again
      */
     void show(JsonNode progress) {
         if (!isWatched) {
@@ -41,7 +41,7 @@ final class SearchProgressBar implements AutoCloseable {
         bar.setExtraMessage(" " + progress.path("found").asLong(0) + " found");
     }
 
-    /** Clears the line, so that a record on the same terminal has it for itself. */
+    /** Clears the progress line before a record is printed to the same terminal. */
     void makeRoom() {
         if (bar != null) {
             System.err.print(CLEARED_LINE);

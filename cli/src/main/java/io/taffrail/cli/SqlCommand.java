@@ -37,7 +37,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail sql STATEMENT}: answers a question about the records of topics. */
+/** {@code taffrail sql STATEMENT}: runs a SQL query over the records of topics. */
 @Command(
         name = "sql",
         description =
@@ -239,7 +239,7 @@ final class SqlCommand implements Callable<Integer> {
         }
     }
 
-    /** Takes the progress away before there is something to print. */
+    /** Removes the progress display before the first row is printed. */
     private record AfterProgress(ResultPrinter printer, ReadProgress progress)
             implements ResultSink {
 

@@ -56,14 +56,14 @@ record StartOffset(Position position) {
         return ends;
     }
 
-    /** The offset in each partition that a consumer is assigned; it is moved there. */
+    /** Seeks the consumer, and returns the resulting offset of each assigned partition. */
     Map<TopicPartition, Long> find(Consumer<?, ?> consumer, Set<TopicPartition> partitions) {
         seek(consumer, partitions);
         return partitions.stream()
                 .collect(Collectors.toMap(partition -> partition, consumer::position));
     }
 
-    /** Moves a consumer to this offset, or to the nearest one that is within the log. */
+    /** Seeks a consumer to this position, or to the nearest offset within the log. */
     void seek(Consumer<?, ?> consumer, Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);

@@ -35,7 +35,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Option;
 
-/** The root of the commands; it only says which there are. */
+/** The root command, which only lists the subcommands. */
 @Command(
         name = "taffrail",
         description = "A Kafka-compatible distributed commit log with an HTTP API.",
@@ -102,7 +102,7 @@ public final class Taffrail {
         CommandLine all = new CommandLine(new Taffrail());
         commandsFor(arguments).forEach(all::addSubcommand);
         helpEverywhere(all);
-        // An argument with an @ is a text or a file to send, and not a file with more arguments.
+        // An argument that starts with @ is a value or a file to send, not an argument file.
         return all.setExpandAtFiles(false)
                 .setExecutionStrategy(parsed -> {
                     Taffrail root = all.getCommand();
@@ -142,8 +142,9 @@ public final class Taffrail {
     }
 
     /**
-     * Also for those that only have other commands below them. A command that is a method says so
-     * itself: picocli would take an option that comes later for the method's first argument.
+     * Adds the help options recursively, including to commands that only group others. A command
+     * that is a method must declare them itself, because picocli would treat an option that is
+     * added later as the method's first argument.
      */
     private static void helpEverywhere(CommandLine command) {
         boolean isHelp = command.getCommand() instanceof HelpCommand;

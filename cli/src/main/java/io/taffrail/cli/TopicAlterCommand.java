@@ -32,7 +32,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail topic alter TOPIC}: more partitions, other settings; shows before and after. */
+/**
+ * {@code taffrail topic alter TOPIC}: adds partitions or changes settings, and shows the old and
+ * new values.
+ */
 @Command(
         name = "alter",
         description = "Change a topic's settings or add partitions.",

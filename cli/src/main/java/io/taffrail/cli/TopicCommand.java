@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail topic create|list|delete}, and those that have a class of their own. */
+/** {@code taffrail topic create|list|delete}. The other subcommands have their own classes. */
 @Command(
         name = "topic",
         description = "Create, list, describe, alter, purge, export, import and delete topics.",

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code taffrail topic describe TOPIC}. How far a compacted topic is compacted is not part of
- * Kafka's protocol, so a gateway is asked for it; without one the rest is shown.
+ * {@code taffrail topic describe TOPIC}. Kafka's protocol does not report compaction progress, so
+ * it is requested from a gateway and omitted if there is none.
  */
 @Command(
         name = "describe",
@@ -45,11 +45,10 @@ final class TopicDescribeCommand implements Callable<Integer> {
     private String name = "";
 
     /**
-     * What is known of a topic.
-     *
-     * @param settings that were set on it
+     * The description of a topic.
+     * @param settings the topic's own settings
      * @param compaction by partition; empty for a topic that is not compacted
-     * @param silence why the compaction is not known, or an empty text
+     * @param silence why the compaction progress is unknown, or empty
      */
     private record Described(
             TopicDescription topic,
@@ -65,7 +64,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
         try (Admin admin = on.admin()) {
             TopicDescription topic = MissingTopic.describe(admin, name);
             Config config = config(admin);
-            // A broker knows how far a log is compacted once it is open, and this opens it.
+            // A broker knows the compaction progress only of an open log, and this request opens
+            // it.
             Map<TopicPartition, Long> starts = offsets(admin, topic, OffsetSpec.earliest());
             Map<TopicPartition, Long> ends = offsets(admin, topic, OffsetSpec.latest());
             Map<Integer, JsonNode> compaction = Map.of();
@@ -123,7 +123,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
         return byPartition;
     }
 
-    /** The offsets of those partitions that have a leader to ask. */
+    /** The offsets of the partitions that have a leader. */
     private static Map<TopicPartition, Long> offsets(
             Admin admin, TopicDescription topic, OffsetSpec spec)
             throws ExecutionException, InterruptedException {

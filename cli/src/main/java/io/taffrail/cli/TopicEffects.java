@@ -34,7 +34,7 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/** What a dry run says about the records and readers of a topic. */
+/** The effects on a topic's records and readers that a dry run reports. */
 record TopicEffects(Admin admin, TopicDescription topic) {
 
     private static final int BROKER_TIMEOUT_MS = 5_000;
@@ -76,7 +76,7 @@ record TopicEffects(Admin admin, TopicDescription topic) {
 
     /**
      * The values without the topic's override. Any broker may describe a topic, so for a setting
-     * that deletes records, the brokers of its replicas are asked if the user may do so.
+     * that deletes records, the brokers of its replicas are queried if the user has the permission.
      */
     SortedSet<String> inheritedValues(ConfigEntry setting) {
         SortedSet<String> values = new TreeSet<>();

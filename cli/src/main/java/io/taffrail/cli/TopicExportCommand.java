@@ -26,8 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code taffrail topic export}: topics without their records, as a file for {@code topic import}.
- * It asks in Kafka's protocol, so that topics can be taken over from a Kafka cluster.
+ * {@code taffrail topic export}: prints topic definitions, without records, for {@code topic
+ * import}. It uses Kafka's protocol, so that it also works against a Kafka cluster.
  */
 @Command(
         name = "export",

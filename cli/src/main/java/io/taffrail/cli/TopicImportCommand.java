@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code taffrail topic import FILE}: has a gateway create and change topics until they are as the
- * file says. The gateway checks the whole file first.
+ * {@code taffrail topic import FILE}: creates and alters topics through a gateway to match the
+ * file. The gateway validates the whole file first.
  */
 @Command(
         name = "import",

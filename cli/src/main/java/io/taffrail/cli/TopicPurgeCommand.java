@@ -61,7 +61,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
 
     @Mixin private Planned planned = new Planned();
 
-    /** Compaction has removed some of the records between two offsets. */
+    /** Whether compaction may have removed some of the records between two offsets. */
     private boolean mayBeFewer;
 
     @Override
@@ -101,7 +101,7 @@ final class TopicPurgeCommand implements Callable<Integer> {
                 });
     }
 
-    /** Shows the partitions that succeeded, also if others failed. */
+    /** Shows the partitions that succeeded, even if others failed. */
     private void delete(Admin admin, PurgePlan plan) {
         var ranges = new LinkedHashMap<TopicPartition, PurgePlan.Range>();
         var request = new HashMap<TopicPartition, RecordsToDelete>();

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "user", description = "List, add and delete users, and set their passwords.")
 final class UserCommand {
 
-    /** What Kafka's own tool uses. */
+    /** The iteration count of Kafka's own tool. */
     private static final int ITERATIONS = 8192;
 
     private static final List<ScramMechanism> MECHANISMS =

@@ -1,6 +1,6 @@
 /**
- * The command line. It speaks to a cluster through Kafka's own clients, as any other program would,
- * so that it imports nothing of the services.
+ * The command line. It accesses a cluster through Kafka's own clients, as any other program would,
+ * and imports nothing from the services.
  */
 @NullMarked
 package io.taffrail.cli;

@@ -9,7 +9,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A command run in this process, and what it printed. */
+/** The exit code and output of a command that ran in this process. */
 public record Captured(int exitCode, String output) {
 
     public static Captured run(String... words) {
@@ -26,7 +26,7 @@ public record Captured(int exitCode, String output) {
         }
     }
 
-    /** Each line of it, which must be JSON. */
+    /** Parses each line of the output as JSON. */
     public List<JsonNode> json() {
         return output.lines().map(JsonMapper.shared()::readTree).toList();
     }

@@ -36,7 +36,7 @@ class ClientConfigurationTest {
     }
 
     @Test
-    void anUnknownProtocolIsNotTakenForPlainText() throws Exception {
+    void anUnknownProtocolIsNotTreatedAsPlainText() throws Exception {
         Path file = Files.writeString(directory.resolve("c"), "security.protocol=\"SASL_SSL\"\n");
 
         assertThatThrownBy(() -> SignIn.read(Optional.of(file)))

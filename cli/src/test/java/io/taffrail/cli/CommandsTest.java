@@ -14,10 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 
-/** What holds for every command, so that nobody has to remember which one it does not hold for. */
+/** Conventions that apply to every command, so that users need not remember exceptions. */
 class CommandsTest {
 
-    /** They print nothing, or tell of their progress while they wait. */
+    /** Commands that print nothing, or only their progress. */
     private static final Set<String> SILENT =
             Set.of(
                     "cluster kill",
@@ -63,7 +63,7 @@ class CommandsTest {
                     "bench");
 
     @Test
-    void whateverPrintsPrintsJsonToo() {
+    void everyCommandWithOutputSupportsJson() {
         assertThat(commands("", Taffrail.commandLine()))
                 .filteredOn(command -> !SILENT.contains(command.name))
                 .hasSizeGreaterThan(15)
@@ -72,7 +72,7 @@ class CommandsTest {
     }
 
     @Test
-    void whateverWritesCanBeTriedFirst() {
+    void everyCommandThatWritesSupportsADryRun() {
         assertThat(commands("", Taffrail.commandLine()))
                 .filteredOn(command -> WRITING.contains(command.name))
                 .hasSameSizeAs(WRITING)
@@ -100,7 +100,7 @@ class CommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kill", "pause", "resume", "stop", "start"})
-    void aCommandAboutNodesTakesTheirNames(String command, @TempDir Path empty) {
+    void nodeCommandsTakeNodeNames(String command, @TempDir Path empty) {
         assertThat(Captured.run("cluster", command, "--data", empty.toString(), "broker-1"))
                 .satisfies(run ->
                         assertThat(run.output()).contains("There is no cluster in " + empty));
@@ -121,7 +121,7 @@ class CommandsTest {
     }
 
     @Test
-    void everyCommandAnswersHelpWithItsHelp() {
+    void everyCommandPrintsItsHelp() {
         assertThat(paths(Taffrail.commandLine()))
                 .contains(List.of("topic"), List.of("cluster", "kill"))
                 .allSatisfy(path -> {
@@ -134,7 +134,7 @@ class CommandsTest {
                 });
     }
 
-    /** The words of each command, also of those that only have others below them. */
+    /** The path of each command, including those that only group subcommands. */
     private static List<List<String>> paths(CommandLine commandLine) {
         List<List<String>> paths = new ArrayList<>();
         commandLine
@@ -173,7 +173,7 @@ class CommandsTest {
         }
     }
 
-    /** Those at the ends of the tree. */
+    /** The leaf commands. */
     private static List<Found> commands(String name, CommandLine commandLine) {
         if (commandLine.getSubcommands().isEmpty()) {
             return List.of(new Found(name.strip(), commandLine));

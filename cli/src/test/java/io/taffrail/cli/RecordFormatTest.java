@@ -14,7 +14,7 @@ class RecordFormatTest {
             new ConsumerRecord<>("orders", 3, 42, bytes("k"), bytes("v"));
 
     @Test
-    void fieldsAndEscapesStandForWhatKcatUsersExpect() {
+    void fieldsAndEscapesMatchKcat() {
         assertThat(new RecordFormat("%t[%p]@%o %k=%v\\t%s\\n%%").print(record))
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("orders[3]@42 k=v\tv\n%");
@@ -30,7 +30,7 @@ class RecordFormatTest {
     }
 
     @Test
-    void bytesThatAreNoTextComeOutAsTheyAre() {
+    void binaryDataIsPrintedUnchanged() {
         byte[] latin1 = "café".getBytes(StandardCharsets.ISO_8859_1);
         var record = new ConsumerRecord<byte[], byte[]>("orders", 0, 0, null, latin1);
         assertThat(new RecordFormat("%v").print(record)).isEqualTo(latin1);
@@ -44,7 +44,7 @@ class RecordFormatTest {
     }
 
     @Test
-    void aFieldThatDoesNotExistIsToldWithThoseThatDo() {
+    void anUnknownFieldIsRejectedWithTheValidFields() {
         assertThatThrownBy(() -> new RecordFormat("%q").print(record))
                 .hasMessageContaining("Unknown format field '%q'")
                 .hasMessageContaining("%o");

@@ -21,7 +21,7 @@ class TextLinesTest {
     private static final String TEXT = "é€ 😀\n\n   \r\na\rb\n{\"a\":1}";
 
     @Test
-    void aLineIsWhatStandsBeforeItsEnd() throws IOException {
+    void aLineExcludesItsTerminator() throws IOException {
         assertThat(lines(TEXT.getBytes(StandardCharsets.UTF_8)))
                 .containsExactly("é€ 😀", "", "   ", "a\rb", "{\"a\":1}");
         assertThat(lines(new byte[0])).isEmpty();
@@ -30,20 +30,20 @@ class TextLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aMarkDecidesAndIsNoPartOfTheText(String charset) throws IOException {
+    void aByteOrderMarkSelectsTheEncodingAndIsRemoved(String charset) throws IOException {
         byte[] marked = ("\uFEFF" + TEXT).getBytes(Charset.forName(charset));
         assertThat(lines(marked)).containsExactly("é€ 😀", "", "   ", "a\rb", "{\"a\":1}");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void theFirstCharacterShowsUtf16WithoutAMark(String charset) throws IOException {
+    void utf16WithoutAByteOrderMarkIsDetectedFromTheFirstCharacter(String charset) throws IOException {
         assertThat(lines("{\"a\":\"é\"}\r\n".getBytes(Charset.forName(charset))))
                 .containsExactly("{\"a\":\"é\"}");
     }
 
     @Test
-    void aLineThatIsNoTextIsNamedWithTheRemedy() {
+    void anUndecodableLineIsReportedWithTheRemedy() {
         byte[] latin1 = "plain\ncafé\n".getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> lines(latin1))
                 .isInstanceOf(TextException.class)
@@ -58,14 +58,14 @@ class TextLinesTest {
     }
 
     @Test
-    void aLineLongerThanAnyBufferIsWhole() throws IOException {
+    void aLineLongerThanTheBufferIsReadCompletely() throws IOException {
         String length = "é".repeat(100_000);
         assertThat(lines((length + "\n" + length).getBytes(StandardCharsets.UTF_8)))
                 .containsExactly(length, length);
     }
 
     @Test
-    void aLineThatWasTypedIsGivenBeforeThereIsMore() throws IOException {
+    void aTypedLineIsReturnedWithoutWaitingForMoreInput() throws IOException {
         var in = new ByteArrayInputStream("a\n".getBytes(StandardCharsets.UTF_8));
         var typed =
                 new InputStream() {
@@ -89,7 +89,7 @@ class TextLinesTest {
         return new TextLines(TextReader.strict(in, "f", StandardCharsets.UTF_8));
     }
 
-    /** A byte at a time, so that marks and letters come in pieces. */
+    /** Reads one byte at a time, so that byte-order marks and characters are split. */
     private static List<String> lines(byte[] text) throws IOException {
         var whole = linesOf(new ByteArrayInputStream(text));
         var inPieces =

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A setting that is taken has an effect, or says that it has none. */
+/** Every accepted setting has an effect, or is declared to have none. */
 class SettingsAreReadTest {
 
     private final String code = code();
@@ -47,7 +47,7 @@ class SettingsAreReadTest {
                 && !(key.bound() instanceof ConfigBound.Only);
     }
 
-    /** Topics get these by {@code EffectiveConfigs}, whatever they are called. */
+    /** Topics inherit these through {@code EffectiveConfigs}, under whatever name. */
     private static boolean isDefaultOfTopics(String name) {
         return TopicConfigs.all().keys().stream()
                 .flatMap(key -> key.brokerSynonyms().stream())
@@ -59,7 +59,7 @@ class SettingsAreReadTest {
         return code.contains('"' + name + '"') || constant != null && words.contains(constant);
     }
 
-    /** The names of our constants, by the setting that they stand for. */
+    /** The names of the constants, by setting. */
     private static Map<String, String> constants() {
         Map<String, String> names = new HashMap<>();
         for (Class<?> type :
@@ -83,7 +83,7 @@ class SettingsAreReadTest {
         return names;
     }
 
-    /** All code that runs, but for the catalogue itself. */
+    /** All production code except the catalogue itself. */
     private static String code() {
         return Sources.in("src/main/java").stream()
                 .filter(file -> !isCatalogue(file))

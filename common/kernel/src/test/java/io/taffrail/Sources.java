@@ -18,7 +18,7 @@ final class Sources {
 
     private static final Set<String> MADE_BY_BUILDS = Set.of("target", "node_modules", "data");
 
-    /** Small projects of their own, which look as their readers' do. */
+    /** Small standalone projects, which follow the conventions of their readers. */
     private static final Path EXAMPLES = ROOT.resolve("examples");
 
     private Sources() {}

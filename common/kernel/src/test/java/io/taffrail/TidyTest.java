@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The house rules that a machine can check; each names what to write instead. */
+/** The coding conventions that can be checked automatically. Each names the alternative. */
 class TidyTest {
 
     private static final Map<String, String> INSTEAD_IN_MAIN =
@@ -34,7 +34,7 @@ class TidyTest {
             Pattern.compile(".*(Manager|Util|Utils|Helper|Impl|Info)\\.java");
 
     @Test
-    void mainCodeKeepsTheHouseRules() {
+    void mainCodeFollowsTheConventions() {
         assertThat(violations(Sources.in("src/main/java"), INSTEAD_IN_MAIN)).isEmpty();
     }
 
@@ -44,7 +44,7 @@ class TidyTest {
     }
 
     @Test
-    void everyPackageSaysWhatLivesThereAndIsNullMarked() {
+    void everyPackageIsDocumentedAndNullMarked() {
         List<String> silent = new ArrayList<>();
         Sources.in("src/main/java").stream()
                 .map(Path::getParent)

@@ -5,16 +5,15 @@ import io.taffrail.kernel.config.SettingsReview;
 import java.util.Map;
 
 /**
- * A controller, as it is to run.
- *
- * @param host the address that its Kafka-wire listener binds
- * @param port its port; 0 takes a free one, and {@link #NO_LISTENER} leaves listening to another
- *     service of the process
- * @param sessionTimeoutMs how long a node may be silent before it counts as dead
- * @param followedEventsMax events kept for nodes that follow; one that is further behind gets the
- *     whole image
- * @param brokerDefaults settings of brokers that hold unless they were changed at run time, such as
- *     {@code num.partitions}
+ * A controller's configuration.
+ * @param host the address that its Kafka protocol listener binds
+ * @param port its port; 0 picks a free one, and {@link #NO_LISTENER} leaves listening to another
+ * service of the process
+ * @param sessionTimeoutMs the time without heartbeats after which a node is considered dead
+ * @param followedEventsMax the number of events retained for nodes that follow the log; a node that
+ * is further behind gets the whole image
+ * @param brokerDefaults broker settings, such as {@code num.partitions}, that apply unless they are
+ * changed dynamically
  */
 public record ControllerConfig(
         QuorumConfig quorum,
@@ -46,7 +45,7 @@ public record ControllerConfig(
         SettingsReview.require(brokerDefaults);
     }
 
-    /** A controller by itself, with the usual bounds. */
+    /** A single controller with the default limits. */
     public static ControllerConfig alone(QuorumConfig quorum, int port) {
         return new ControllerConfig(quorum, "127.0.0.1", port, 2_000, 50_000, Map.of());
     }

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A controller, put together from its parts: the log, the watch over nodes, and the handlers that
- * others reach it by. Its loop owns the watch; the log's own thread owns the image.
+ * A controller, assembled from its parts: the metadata log, the node liveness monitor and the
+ * request handlers. Its loop owns the monitor; the log's own thread owns the image.
  */
 public final class ControllerNode implements AutoCloseable {
 
@@ -53,9 +53,9 @@ public final class ControllerNode implements AutoCloseable {
 
     /**
      * @param log not yet started
-     * @param loop for this controller alone
-     * @param more what it answers beside what controllers always do
-     * @param security what its listener asks of its clients
+     * @param loop used only by this controller
+     * @param more handlers in addition to the standard ones
+     * @param security what its listener requires of clients
      */
     public ControllerNode(
             ControllerConfig config,
@@ -114,12 +114,15 @@ public final class ControllerNode implements AutoCloseable {
         }
     }
 
-    /** Completes when the cluster has an id: when a controller, not always this one, has led. */
+    /**
+     * Completes when the cluster has an id, which the first leader assigns, whichever controller
+     * that is.
+     */
     public CompletableFuture<Void> ready() {
         return ready;
     }
 
-    /** What the controller answers, for a listener that it shares with other services. */
+    /** The controller's handlers, for a listener that it shares with other services. */
     public List<ApiHandler> handlers() {
         return handlers;
     }
@@ -138,7 +141,7 @@ public final class ControllerNode implements AutoCloseable {
         return listening == null ? ControllerConfig.NO_LISTENER : listening.port();
     }
 
-    /** Another one leads before this one is gone, so that no client misses it. */
+    /** Transfers leadership before it stops, so that clients see no interruption. */
     @Override
     public void close() throws IOException {
         watch.retire();
@@ -150,7 +153,7 @@ public final class ControllerNode implements AutoCloseable {
         loop.close();
     }
 
-    /** Keeps what callers may do here as the metadata say. */
+    /** Keeps this node's access rules in sync with the metadata. */
     private final class Following implements MetadataLog.Listener {
 
         @Override
@@ -167,7 +170,7 @@ public final class ControllerNode implements AutoCloseable {
         public void onLeadership(boolean isLeader) {}
     }
 
-    /** Gives a new cluster its id, as soon as a leader can. */
+    /** Assigns a new cluster its id as soon as there is a leader. */
     private final class Founding implements MetadataLog.Listener {
 
         @Override

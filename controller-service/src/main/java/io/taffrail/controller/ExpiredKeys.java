@@ -27,7 +27,7 @@ record ExpiredKeys(MetadataLog log, Loop loop, Clock clock) {
                 .filter(key -> key.expiresMs() <= nowMs)
                 .limit(BATCH_MAX)
                 .forEach(key -> {
-                    // The next round repeats a removal that fails.
+                    // The next round retries a removal that fails.
                     var _ = log.propose(new ChangeApiKey(key.id(), null), "Controller");
                 });
     }

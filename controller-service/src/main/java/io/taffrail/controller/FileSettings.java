@@ -18,16 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what this controller's properties file says into the metadata while it leads, so that
- * every controller elects by it and every broker acknowledges by it. Decisions see the image alone,
- * never a file.
+ * Writes the settings from the leading controller's properties file into the metadata, so that all
+ * controllers use them for elections and all brokers for acknowledgements. Decisions depend only on
+ * the image, never on a file.
  */
 final class FileSettings implements MetadataLog.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileSettings.class);
     private static final String PRINCIPAL = "Controller";
 
-    /** From this level of the rules on, all nodes can read these settings. */
+    /** The first rules level at which all nodes can read these settings. */
     private static final short LEVEL = 5;
 
     private final MetadataLog log;

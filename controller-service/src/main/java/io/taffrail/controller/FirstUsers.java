@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a cluster that has no users those of a file, so that a user can sign in and make the
- * others. As soon as there is a user, the file has no meaning any more.
+ * Creates the users listed in a file if the cluster has none, so that one of them can authenticate
+ * and create the others. The file is ignored once a user exists.
  *
  * <p>A file {@code password-reset} in the same directory and format replaces the passwords of its
  * users when this controller becomes the leader, and is then deleted.
@@ -40,7 +40,7 @@ public final class FirstUsers implements MetadataLog.Listener {
     /** User, mechanism, iterations, salt, stored key, server key. */
     private static final int WORDS = 6;
 
-    /** From this level of the rules on, the metadata have users. */
+    /** The first rules level at which the metadata contains users. */
     private static final short LEVEL = 5;
 
     /** A broker and a gateway in the controller's own process. */
@@ -52,7 +52,7 @@ public final class FirstUsers implements MetadataLog.Listener {
     private final Path resetFile;
 
     /**
-     * @throws IllegalArgumentException naming the line that cannot be read
+     * @throws IllegalArgumentException naming the malformed line
      */
     public FirstUsers(MetadataLog log, Loop loop, Path file) {
         this.log = log;
@@ -179,7 +179,8 @@ public final class FirstUsers implements MetadataLog.Listener {
                     password -> log.propose(password, PRINCIPAL).thenAccept(FirstUsers::onReply));
         } else if (log.quorum().voters().size() == 1
                 && image.nodes().size() <= NODES_OF_ONE_PROCESS) {
-            // Older data: no one could sign in to raise it, and no other node has another build.
+            // Older data: nobody could authenticate to raise the level, and no other node runs a
+            // different build.
             log.propose(new UpdateFeature(RulesLevels.FEATURE, LEVEL, false), PRINCIPAL)
                     .thenAccept(FirstUsers::onReply);
         } else {

@@ -1,4 +1,4 @@
-/** The controller: decides the cluster's metadata and tells every other node about it. */
+/** The controller, which decides the cluster metadata and distributes it to all other nodes. */
 @NullMarked
 package io.taffrail.controller;
 

@@ -66,7 +66,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void rulesKnowNothingButTheirArguments() {
+    void rulesDependOnlyOnTheirArguments() {
         classes()
                 .that()
                 .resideInAPackage("io.taffrail.controller.decide..")
@@ -104,7 +104,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void nobodyReadsTheProjectionToDecide() {
+    void decisionsNeverReadTheProjection() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("..app..", "..rest..", "..projection..")

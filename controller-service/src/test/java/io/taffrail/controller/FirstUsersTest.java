@@ -52,7 +52,7 @@ class FirstUsersTest {
     }
 
     @Test
-    void olderDataOfASingleNodeAreRaisedToTheLevelThatHasUsers() {
+    void olderDataOfASingleNodeIsRaisedToTheLevelThatSupportsUsers() {
         log.listen(new FirstUsers(log, loop, file));
         log.start();
         log.propose(new CreateCluster((short) 4), "Controller");
@@ -62,7 +62,7 @@ class FirstUsersTest {
     }
 
     @Test
-    void aClusterThatHasUsersKeepsThemAsTheyAre() {
+    void aClusterThatHasUsersKeepsThemUnchanged() {
         log.start();
         log.propose(new CreateCluster(), "Controller");
         var bobs =
@@ -96,7 +96,7 @@ class FirstUsersTest {
     }
 
     @Test
-    void aLineThatIsNoUserIsNamedWithItsNumber() throws IOException {
+    void anInvalidLineIsReportedWithItsNumber() throws IOException {
         Files.writeString(file, ALICE + "bob secret\n");
 
         assertThatThrownBy(() -> new FirstUsers(log, loop, file))

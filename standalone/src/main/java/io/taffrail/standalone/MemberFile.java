@@ -14,11 +14,10 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code member.properties}, which makes a data directory part of a cluster of several
- * nodes (docs/formats/membership.md).
- *
+ * The file {@code member.properties}, which makes a data directory part of a multi-node cluster
+ * (docs/formats/membership.md).
  * @param hasJoined false for the first node
- * @param peers the voters as last seen, including this node, as {@code id@host:port}
+ * @param peers the last known voters, including this node, as {@code id@host:port}
  */
 record MemberFile(
         int controllerId, int brokerId, int gatewayId, boolean hasJoined, List<String> peers) {
@@ -63,7 +62,7 @@ record MemberFile(
                 .substring(prefix.length());
     }
 
-    /** The port for brokers and gateways, which is below the quorum port. */
+    /** The port for brokers and gateways, which is one below the quorum port. */
     int port() {
         return Integer.parseInt(address().substring(address().lastIndexOf(':') + 1)) - 1;
     }
@@ -92,7 +91,7 @@ record MemberFile(
                                 String.join(",", peers)));
     }
 
-    /** Atomically and durably; only this user can read the file. */
+    /** Replaces the file atomically and durably. Only this user can read it. */
     static void replace(Path file, String text) throws IOException {
         Path directory = Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
         Path next = Files.createTempFile(directory, ".", ".new");

@@ -39,8 +39,8 @@ import org.springframework.core.env.StandardEnvironment;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Makes a node part of a cluster of several, before its services start: {@code --cluster}, {@code
- * --join} and later restarts.
+ * Makes a node part of a multi-node cluster before its services start. Handles {@code --cluster},
+ * {@code --join} and later restarts.
  */
 final class Membership {
 
@@ -107,7 +107,7 @@ final class Membership {
         return member != null && member.peers().size() > 1;
     }
 
-    /** Keeps the file up to date. After a join, waits until this node votes. */
+    /** Keeps the file up to date. After a join, waits until this node is a voter. */
     void follow(JoinedControllers controllers) {
         if (member != null) {
             controllers.listen(
@@ -235,8 +235,8 @@ final class Membership {
         try {
             theirs = client.clusterId();
         } catch (IllegalArgumentException e) {
-            // A member restarts with the same options while that node is down, or its invitation is
-            // used.
+            // A member may restart with the same options while that node is down, or after its
+            // invitation has been used.
             if (hasJoined || (known != null && known.peers().size() > 1)) {
                 return false;
             }
@@ -268,7 +268,7 @@ final class Membership {
                 .orElse("");
     }
 
-    /** The member file comes last: without it, an interrupted join starts over. */
+    /** The member file is written last, so that an interrupted join starts over. */
     private MemberFile join(
             JoinClient client, String host, int port, UpPlaces places, Environment environment)
             throws IOException {
@@ -277,7 +277,7 @@ final class Membership {
         String ownSecret = binder.bind(NODE_SECRET_FILE, String.class).orElse("");
         Map<String, String> declared = ClusterSettings.declaredIn(properties);
 
-        // Everything that can reject the join comes before its first change.
+        // Run every check that can reject the join before the first change.
         JsonNode preview;
         InetAddress bound = InetAddress.getByName(places.kafkaHost());
         int kafkaPort = places.advertisedPort() == 0 ? places.kafkaPort() : places.advertisedPort();
@@ -338,7 +338,9 @@ final class Membership {
         return merged;
     }
 
-    /** A node that lacks one would exit after its controller has become a voter. */
+    /**
+     * A node that lacks a required protection would exit after its controller has become a voter.
+     */
     private static void requireProtections(
             JsonNode admission, Map<String, String> properties, JoinClient client) {
         List<String> enabled = NodeSecurity.protections(properties);
@@ -434,7 +436,7 @@ final class Membership {
         }
     }
 
-    /** The settings come last, because they make the other files count. */
+    /** The settings are written last, because they activate the other files. */
     private void secure(JsonNode files, String host) throws IOException {
         Function<String, String> text = name -> files.path(name).asString();
         Path security = data.resolve("security");

@@ -16,37 +16,37 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 
 /**
- * Runs nodes for the tests of another program ({@code embedded}), which asks for them over standard
- * input. One process runs all of them, since only its first start is slow. It ends when the tests
+ * Runs nodes for the tests of another program ({@code embedded}), which requests them over standard
+ * input. One process runs all nodes, because only its first start is slow. It exits when the tests
  * do, and deletes its files.
  */
 final class NodesOfTests {
 
     private static final long STOP_WITHIN_SECONDS = 10;
 
-    /** Warnings alone, and not those about a start that fails: its answer has the reason. */
+    /** Log only warnings, except those of a failed start, whose response contains the reason. */
     private static final Map<String, String> LOGGED =
             Map.of(
                     "io.taffrail", "warn",
-                    // Complains of each node beside the first.
+                    // Logs a warning for every node after the first.
                     "org.apache.ratis.util.JmxRegister", "off",
                     "org.springframework.boot.SpringApplication", "off",
                     "org.springframework.boot.web.server.servlet.context", "error");
 
     private record Running(TemporaryDirectory data, Standalone node) {}
 
-    /** By their data directories. */
+    /** Keyed by data directory. */
     private final Map<String, Running> running = new HashMap<>();
 
     private NodesOfTests() {}
 
     /**
-     * @param arguments the directory of its files, which is also its directory for temporary ones
+     * @param arguments the directory for its files, which is also its temporary directory
      */
     public static void main(String[] arguments) throws Exception {
         var answers = new ObjectOutputStream(System.out);
         answers.flush();
-        // What is logged must not come between them.
+        // Log output must not be mixed with the responses.
         System.setOut(System.err);
         LOGGED.forEach((name, level) -> System.setProperty("logging.level." + name, level));
         SpringApplication.getShutdownHandlers().add(() -> delete(Path.of(arguments[0])));
@@ -59,7 +59,7 @@ final class NodesOfTests {
         } catch (IOException e) {
             // The pipe is closed: the tests have ended.
         }
-        // A stop that hangs must not leave this process behind.
+        // A hanging shutdown must not leave this process running.
         CompletableFuture.runAsync(nodes::stopAll)
                 .completeOnTimeout(null, STOP_WITHIN_SECONDS, TimeUnit.SECONDS)
                 .join();
@@ -68,9 +68,9 @@ final class NodesOfTests {
 
     /**
      * @param request {@code start} and the options of {@code up}, or {@code stop} and a data
-     *     directory
-     * @return after a start the data directory and the addresses for Kafka and HTTP; after a stop
-     *     nothing; after a refusal the reason alone
+     * directory
+     * @return for a start, the data directory and the Kafka and HTTP addresses; for a stop,
+     * nothing; for a failure, only the reason
      */
     private String[] answer(List<String> request) {
         List<String> rest = request.subList(1, request.size());
@@ -82,7 +82,8 @@ final class NodesOfTests {
             return new String[0];
         } catch (Exception e) {
             if (StartFailure.isBug(e)) {
-                // Not before: the log must not begin with the output that answers go to.
+                // Get the logger only here: logging must not start while standard output is still
+                // the response stream.
                 LoggerFactory.getLogger(NodesOfTests.class)
                         .error("a test node could not execute a command", e);
             }

@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A running node, with everything in it. */
+/** A running node with a controller, a broker and a gateway. */
 public final class Standalone implements AutoCloseable {
 
     private static final Duration READY_WITHIN = Duration.ofSeconds(60);
@@ -39,12 +39,12 @@ public final class Standalone implements AutoCloseable {
         this.broker = started;
     }
 
-    /** Starts a node and waits until it serves. */
+    /** Starts a node and waits until it is ready. */
     public static Standalone start(UpOptions options) throws Exception {
         return start(application(), options.asArguments());
     }
 
-    /** The same for a command of which there can be several in this process. */
+    /** Starts a node from a command line. Several such nodes can run in one process. */
     static Standalone start(UpCommand command) throws Exception {
         var membership = new Membership(command, Map.of());
         StartSettings settings = membership.settings();
@@ -84,7 +84,8 @@ public final class Standalone implements AutoCloseable {
 
     private static Standalone whenReady(Standalone node) throws Exception {
         node.broker.ready().get(READY_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-        // Otherwise the first HTTP request could come before the gateway knows the cluster.
+        // Otherwise the first HTTP request could arrive before the gateway has the cluster
+        // metadata.
         node.context
                 .getBean(GatewayLifecycle.class)
                 .ready()

@@ -7,7 +7,7 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
-/** A whole cluster in one process, made of the configurations of the three services. */
+/** A whole cluster in one process, composed of the configurations of the three services. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @Import({ControllerConfiguration.class, BrokerConfiguration.class, GatewayConfiguration.class})

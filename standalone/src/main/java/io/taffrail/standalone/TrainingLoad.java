@@ -15,9 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Posts records to a node as its users will, several at once and for some seconds. The JVM's
- * start-up cache then has profiles of the code that is busy later (JEP 515): a node that has just
- * started takes more records in its first seconds.
+ * Posts records to a node from several concurrent clients for a few seconds. The JVM's startup
+ * cache then has profiles of the hot code (JEP 515), so a newly started node has a higher
+ * throughput in its first seconds.
  */
 final class TrainingLoad {
 

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Checks the folders and the ports before anything starts, so that an invalid option gets a clear
- * error at once and leaves no incomplete cluster behind.
+ * Checks the directories and the ports before anything starts, so that an invalid option fails
+ * immediately with a clear error, and leaves no incomplete cluster behind.
  */
 final class UpChecks {
 
@@ -28,7 +28,7 @@ final class UpChecks {
     static void require(UpPlaces places, UpCommand command) {
         String otherFolder =
                 "choose another directory with " + command.placeOf("--data", "log.dirs");
-        // First, since a node that is started twice has its ports taken too.
+        // Checked first, because the ports of a node that is started twice are also in use.
         for (Path data : places.data()) {
             UpData.require(data, otherFolder);
         }
@@ -42,7 +42,7 @@ final class UpChecks {
                                 places.httpHost(),
                                 places.httpPort(),
                                 command.placeOf("--http-port", "server.port"))));
-        // Last, since it makes the folders.
+        // Checked last, because it creates the directories.
         for (Path folder : places.data()) {
             DataFolder.require(folder, otherFolder);
         }
@@ -123,7 +123,7 @@ final class UpChecks {
     }
 
     /**
-     * @throws IllegalArgumentException when nothing can listen there, even if the port is free
+     * @throws IllegalArgumentException if the address cannot be bound, even if the port is free
      */
     private static boolean isFree(Port port) {
         var address = new InetSocketAddress(port.host(), port.number());

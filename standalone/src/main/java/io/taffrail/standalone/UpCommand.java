@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The command line of `taffrail up`.
- *
- * @param settings what its options set, under the names that they have in a file
- * @param file further settings; null for none
- * @param membership the values of the options for a cluster of several nodes
+ * @param settings the settings from its options, under the names that they have in a file
+ * @param file a file with additional settings, or null
+ * @param membership the values of the options for a multi-node cluster
  */
 record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> membership) {
 
@@ -29,7 +28,7 @@ record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> 
         this(settings, file, Map.of());
     }
 
-    /** The options, and the settings that each stands for. */
+    /** The settings that each option sets. */
     private static final Map<String, List<String>> SETTINGS =
             Map.of(
                     "--data", List.of("taffrail.data"),
@@ -109,10 +108,9 @@ record UpCommand(List<Given> settings, @Nullable Path file, Map<String, String> 
     }
 
     /**
-     * Where the user can change what an option sets: in the file, if there is one and the option
+     * Where the user can change an option's setting: in the file, if there is one and the option
      * was not given.
-     *
-     * @param inFile the name that the setting has there
+     * @param inFile the name of the setting in the file
      */
     String placeOf(String option, String inFile) {
         boolean isGiven = settings.stream().anyMatch(setting -> setting.place().equals(option));

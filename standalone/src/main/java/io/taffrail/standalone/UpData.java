@@ -10,24 +10,24 @@ import java.nio.file.StandardOpenOption;
 import java.util.regex.Pattern;
 
 /**
- * What lies in a data folder before the start. Other files may lie there, such as a log that a
- * script writes; but the logs of a Kafka broker would look as if they were taken over.
+ * Checks the contents of a data directory before startup. Other files are allowed, such as a
+ * script's log. The logs of a Kafka broker are not, because they would appear to have been adopted.
  */
 final class UpData {
 
     private static final String BROKER = "broker";
     private static final String LOCK = ".lock";
 
-    /** What Kafka has in each of its log directories. */
+    /** The file that Kafka has in each of its log directories. */
     private static final String OF_KAFKA = "meta.properties";
 
-    /** Our own log directories have that file too, but Kafka writes the id in Base64. */
+    /** Taffrail's log directories have that file too, but Kafka writes the id in Base64. */
     private static final Pattern OUR_ID = Pattern.compile("(?m)^directory\\.id=[0-9a-f-]{36}$");
 
     private UpData() {}
 
     /**
-     * @throws IllegalArgumentException when the folder is in use, or is not for this
+     * @throws IllegalArgumentException if the directory is in use, or belongs to a Kafka broker
      */
     static void require(Path folder, String remedy) {
         if (!Files.isDirectory(folder)) {
@@ -46,7 +46,8 @@ final class UpData {
                                 .formatted(folder, remedy));
             }
         } catch (IOException e) {
-            // Whether anything can be written there is asked next, with a better answer.
+            // The next check tests whether the directory is writable, and has a better error
+            // message.
         }
     }
 

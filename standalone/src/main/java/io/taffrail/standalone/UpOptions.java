@@ -8,15 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node with everything in it keeps its data and listens.
- *
- * @param dataDirectory the folder for all data
- * @param httpPort REST, WebSocket, dashboard, metrics; 0 takes a free one
- * @param kafkaPort for Kafka clients; 0 takes a free one
- * @param host the address that both listen on; loopback by default, since there is no
- *     authentication
- * @param advertised the address for clients on other machines, {@code host} or {@code host:port};
- *     null for the one that it listens on
+ * The data directory and the listeners of a standalone node.
+ * @param dataDirectory the directory for all data
+ * @param httpPort for REST, WebSocket, the dashboard and metrics; 0 picks a free port
+ * @param kafkaPort for Kafka clients; 0 picks a free port
+ * @param host the address that both listen on; loopback by default, because there is no
+ * authentication
+ * @param advertised the address for clients on other machines, as {@code host} or {@code
+ * host:port}; null for the listening address
  * @param settings Kafka's broker settings, such as {@code num.partitions}
  */
 public record UpOptions(
@@ -44,14 +43,14 @@ public record UpOptions(
             Map.of(
                     CoordinatorConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR,
                     "1",
-                    // As in Kafka's own properties file: a first group should not wait for further
+                    // As in Kafka's own properties file: a new group should not wait for additional
                     // members.
                     CoordinatorConfigs.GROUP_INITIAL_REBALANCE_DELAY_MS,
                     "0");
 
     /**
-     * The settings of the three services that follow from these options; they take precedence over
-     * the services' defaults.
+     * The settings of the three services that are derived from these options. They take precedence
+     * over the services' defaults.
      */
     String[] asArguments() {
         return asProperties().entrySet().stream()
@@ -59,7 +58,10 @@ public record UpOptions(
                 .toArray(String[]::new);
     }
 
-    /** For a node that can be told otherwise; what it advertises follows from where it listens. */
+    /**
+     * The settings as defaults that can be overridden. The advertised address is omitted, because
+     * it is derived from the listening address.
+     */
     Map<String, Object> asDefaults() {
         Map<String, Object> defaults = asProperties();
         defaults.keySet().removeIf(name -> name.contains(".advertised-"));
@@ -74,7 +76,7 @@ public record UpOptions(
         properties.put(UpPlaces.DATA + "[0]", data.toString());
         properties.put(UpPlaces.CONTROLLER_DATA, data.resolve("controller").toString());
         properties.put("taffrail.controller.kafka-port", 0);
-        // One element, since a name may have a comma.
+        // Set as one element, because a path may contain a comma.
         properties.put(UpPlaces.LOG_DIRECTORIES + "[0]", data.resolve("broker").toString());
         properties.put("taffrail.broker.host", host);
         properties.put("taffrail.broker.port", kafkaPort);

@@ -13,13 +13,12 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Where a node with everything in it listens and keeps its data, as its settings conclude.
- *
- * @param data the folders that users know, one for each disk
- * @param logDirectories where the broker writes in them
- * @param controllerData where the controller does
- * @param advertisedHost where Kafka clients are told to find it
- * @param advertisedPort 0 for the port that it listens on
+ * The addresses and directories of a standalone node, as resolved from its settings.
+ * @param data the user-facing data directories, one per disk
+ * @param logDirectories the broker's log directories
+ * @param controllerData the controller's data directory
+ * @param advertisedHost the host advertised to Kafka clients
+ * @param advertisedPort 0 for the listening port
  */
 record UpPlaces(
         List<Path> data,
@@ -41,7 +40,7 @@ record UpPlaces(
 
     private static final int PORT_MAX = 65_535;
 
-    /** Reads them, and adds to the environment what follows from them. */
+    /** Reads the settings, and adds the derived ones to the environment. */
     static UpPlaces conclude(ConfigurableEnvironment environment) {
         Binder settings = Binder.get(environment);
         String kafkaHost = text(settings, "taffrail.broker.host");
@@ -68,7 +67,7 @@ record UpPlaces(
                 settings.bind("taffrail.broker.advertised-port", Integer.class).orElse(0));
     }
 
-    /** Those of the data folders that are used, and what lies elsewhere. */
+    /** The data directories that are in use, and any directories outside them. */
     private static List<Path> known(Stream<Path> folders, List<Path> data) {
         return folders.map(folder ->
                         data.stream().filter(folder::startsWith).findFirst().orElse(folder))
@@ -84,7 +83,7 @@ record UpPlaces(
         return settings.bind(name, Bindable.of(Integer.class), new InRange()).get();
     }
 
-    /** Refuses within Spring, which knows the file and the line of the value. */
+    /** Rejects the value during Spring's binding, which knows its file and line. */
     private static final class InRange implements BindHandler {
 
         @Override
@@ -100,19 +99,19 @@ record UpPlaces(
         }
     }
 
-    /** The host name at which clients reach what listens on that address. */
+    /** The host name at which clients can reach a listener on that address. */
     static String reachable(String host) {
         boolean isAny = host.equals("0.0.0.0") || host.equals("::");
         return isAny ? "127.0.0.1" : host;
     }
 
-    /** HTTP, for a person on this machine or where the node is advertised. */
+    /** The HTTP address to show to a user: local, or on the advertised host. */
     String httpAddress(int port) {
         boolean isAdvertised = httpHost.equals(kafkaHost);
         return address(isAdvertised ? advertisedHost : reachable(httpHost), port);
     }
 
-    /** Kafka, as clients are told. */
+    /** The Kafka address that is advertised to clients. */
     String kafkaAddress(int port) {
         return address(advertisedHost, advertisedPort == 0 ? port : advertisedPort);
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Starts a node once, requests the first pages, puts a load on it and stops it, so that the JVM can
- * store the loaded classes and their profiles in its start-up cache (JEP 483, JEP 514, JEP 515).
+ * Starts a node once, requests the common pages, puts it under load and stops it, so that the JVM
+ * can store the loaded classes and their profiles in its startup cache (JEP 483, JEP 514, JEP 515).
  * Only the build runs it.
  */
 final class WarmUp {

@@ -15,7 +15,7 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.simulation");
 
     @Test
-    void theSimulatedDiskKnowsNothingOfWhatRunsOnIt() {
+    void theSimulatedDiskDoesNotDependOnItsUsers() {
         noClasses()
                 .that()
                 .resideInAPackage("io.taffrail.simulation.disk..")

@@ -26,7 +26,7 @@ public final class BugHunt {
     }
 
     /**
-     * @param simulation has a constructor that takes a seed, and a method {@code run()}
+     * @param simulation a class with a constructor that takes a seed, and a method {@code run()}
      */
     public static BugHunt in(Class<?> simulation, MutantLoader mutant) {
         return new BugHunt(simulation, mutant, _ -> true);

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Loads the project's classes once more, with one bug planted: a method that does nothing, or gives
- * the same answer always, made by rewriting its byte code. The code needs no seam for this, and
- * what a simulation is shown is the code that ships, but for that one method.
+ * Reloads the project's classes with one planted bug: a method whose bytecode is rewritten to do
+ * nothing or to return a constant. The production code needs no test hook for this, and the
+ * simulation runs the shipped code except for that one method.
  */
 public final class MutantLoader extends ClassLoader {
 
@@ -24,12 +24,12 @@ public final class MutantLoader extends ClassLoader {
 
     private static final ClassDesc OPTIONAL = ClassDesc.of(Optional.class.getName());
 
-    /** What is left of the method. */
+    /** The replacement behaviour of the method. */
     public enum Behaviour {
-        /** Returns, or gives null, an empty optional or list, 0 or false. */
+        /** Returns immediately, with null, an empty optional or list, 0 or false. */
         NOTHING,
         TRUE,
-        /** Gives the first constant of the enum that it returns. */
+        /** Returns the first constant of the method's enum return type. */
         FIRST_CONSTANT
     }
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Runs a simulation for a range of seeds. {@code -Dseeds.percent} selects a share of the range. */
+/**
+ * Runs a simulation for a range of seeds. {@code -Dseeds.percent} selects a fraction of the range.
+ */
 public final class Seeds {
 
     private static final int PERCENT = Integer.getInteger("seeds.percent", 100);
@@ -38,7 +40,7 @@ public final class Seeds {
         return results;
     }
 
-    /** A share of the seeds does not reach the rare paths. */
+    /** A fraction of the seeds does not reach the rare paths. */
     public static boolean areAllRun() {
         return PERCENT >= 100;
     }

@@ -110,7 +110,8 @@ public final class Capacity {
     }
 
     private void round(Server server, LoadTopic topic) throws IOException, InterruptedException {
-        // What the last server left in the page cache must not be written in this one's time.
+        // Flush the previous server's dirty pages, so that they are not written during this
+        // measurement.
         Server.run("sync");
         Server.Counters before = server.counters();
         Replay.Result result = topic.run(replay, seconds);

@@ -11,7 +11,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The cheapest durable write of a disk: one block into a file that was written before. */
+/** Measures the cheapest durable write on a disk: overwriting one block of an existing file. */
 final class DiskFloor {
     private static final int BLOCK_BYTES = 4096;
     private static final int WRITES = 1001;
@@ -33,7 +33,7 @@ final class DiskFloor {
         }
     }
 
-    /** By name, because the compiler warns of every reference to this option's class. */
+    /** Uses reflection, because the compiler warns about every reference to this option's class. */
     private static OpenOption direct() throws IOException {
         try {
             Class<?> options = Class.forName("com.sun.nio.file.ExtendedOpenOption");

@@ -51,7 +51,7 @@ final class Frames {
         return frame(request, 7);
     }
 
-    /** The position of the partition's error code in a response, counted from the frame's size. */
+    /** The position of the partition's error code in a response, including the size prefix. */
     static int produceErrorAt(String topic) {
         return 22 + topic.length();
     }

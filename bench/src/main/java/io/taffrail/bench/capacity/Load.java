@@ -3,10 +3,16 @@ package io.taffrail.bench.capacity;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** What the connections send. Each sends its next request when it receives a response. */
+/**
+ * The request pattern of a measurement. Each connection sends its next request when it receives a
+ * response.
+ */
 enum Load {
     SERIAL(1, 1, 1, 1, 200),
-    /** The same on a topic that is not synced: with one durable write, the floor of a request. */
+    /**
+     * The serial load on a topic that is not synced. Its latency plus one durable write is the
+     * lower limit for a request.
+     */
     UNSYNCED(1, 1, 1, 1, 200),
     SMALL(64, 1, 12, 1, 200),
     WIDE(256, 1, 1000, 1, 200),

@@ -65,7 +65,7 @@ final class LoadTopic {
         }
     }
 
-    /** A record that is acknowledged shows that its partition is ready. */
+    /** An acknowledged record shows that its partition is ready. */
     private Map<InetSocketAddress, List<Integer>> awaitLeaders(Map<String, Object> client)
             throws ExecutionException, InterruptedException {
         var byLeader = new LinkedHashMap<InetSocketAddress, List<Integer>>();

@@ -24,13 +24,13 @@ final class Replay {
     private int pending;
     private long endNs;
 
-    /** What one connection sends, and where. */
+    /** The address and the requests of one connection. */
     record Script(InetSocketAddress address, Supplier<ByteBuffer> requests) {}
 
     record Result(int requests, double perSecond, double p50Us, double p99Us) {}
 
     /**
-     * @param errorPosition of the error code in each response; any error ends the run
+     * @param errorPosition the position of the error code in each response; any error ends the run
      */
     Result run(List<Script> scripts, int inFlight, int errorPosition, int seconds)
             throws IOException {

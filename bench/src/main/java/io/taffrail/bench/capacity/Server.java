@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The processes of a node or a cluster, and what Linux counts for them. */
+/** The processes of a node or a cluster, and their Linux counters. */
 record Server(String name, String bootstrap, List<String> pids) {
     private static final long TICK_US = 10_000;
 
@@ -21,7 +21,7 @@ record Server(String name, String bootstrap, List<String> pids) {
 
     void pin(String cores) throws IOException, InterruptedException {
         for (String pid : pids) {
-            // It fails when a thread ends meanwhile.
+            // The command fails if a thread exits while it runs.
             run("taskset", "-apc", cores, pid);
         }
     }

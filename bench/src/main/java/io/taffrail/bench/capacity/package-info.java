@@ -1,4 +1,6 @@
-/** Measures a server alone, by replaying encoded requests from another core. One thread. */
+/**
+ * Measures a server in isolation, by replaying encoded requests from another core. Single-threaded.
+ */
 @NullMarked
 package io.taffrail.bench.capacity;
 

@@ -28,7 +28,10 @@ final class ClusterRun {
 
     private ClusterRun() {}
 
-    /** The steps of the seeds from 1 on. The last step of each has its committed records. */
+    /**
+     * Returns the steps of each seed, starting at seed 1. The last step of each has its committed
+     * records.
+     */
     static List<List<Step>> of(String bootstrap, int sequences)
             throws ExecutionException, InterruptedException {
         String name = "conformance-" + UUID.randomUUID();

@@ -17,7 +17,8 @@ public final class Conformance {
 
     /**
      * @param deliberate how often each deliberate difference occurred
-     * @param unexplained the transcript of each sequence with another difference, up to it
+     * @param unexplained the transcript of each sequence with any other difference, up to that
+     * difference
      */
     public record Report(int steps, Map<String, Integer> deliberate, List<String> unexplained) {}
 

@@ -25,7 +25,10 @@ enum DeliberateDifference {
             "Produce .* retry",
             "NONE",
             "INVALID_TXN_STATE|TRANSACTION_ABORTABLE|INVALID_PRODUCER_EPOCH"),
-    /** Only where Kafka has the error and Taffrail an offset; the other partition must be equal. */
+    /**
+     * Applies only where Kafka returns the error and Taffrail an offset. The other partition must
+     * be equal.
+     */
     OVERTAKEN_OFFSET("OffsetFetch stable=true", ".*", ".*UNSTABLE_OFFSET_COMMIT.*"),
     /**
      * Kafka treats it as a retry and can return the successor's epoch, so the states may diverge.

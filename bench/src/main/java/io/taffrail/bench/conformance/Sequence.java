@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sequence {
 
-    /** A request in words, and the error code or the data of its response. */
+    /** The description of a request, and the error code or the data of its response. */
     record Step(String request, String result) {}
 
     private static final int ACTIONS = 24;
@@ -28,7 +28,7 @@ final class Sequence {
     private static final class Producer {
         final String name;
 
-        /** Whether it uses the second version of the transaction protocol (KIP-890). */
+        /** Whether it uses transaction version 2 (KIP-890). */
         final boolean isV2;
 
         Identity current = Identity.NONE;

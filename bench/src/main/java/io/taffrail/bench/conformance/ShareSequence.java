@@ -31,8 +31,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Two members of one share group fetch, acknowledge and close sessions on one partition, as a seed
- * chooses.
+ * A seeded sequence in which two members of one share group fetch, acknowledge and close sessions
+ * on one partition.
  */
 final class ShareSequence {
 
@@ -61,7 +61,10 @@ final class ShareSequence {
         this.random = new Random(seed);
     }
 
-    /** The steps of the seeds from 1 on. The last step of each has the start offset and the lag. */
+    /**
+     * Returns the steps of each seed, starting at seed 1. The last step of each has the start
+     * offset and the lag.
+     */
     static List<List<Step>> of(String bootstrap, int sequences)
             throws ExecutionException, InterruptedException {
         String name = "conformance-" + UUID.randomUUID();
@@ -211,8 +214,8 @@ final class ShareSequence {
     }
 
     /**
-     * Mostly records that the member holds. None is released twice: the two shrink later
-     * redeliveries differently.
+     * Acknowledges mostly records that the member holds. None is released twice, because Kafka and
+     * Taffrail shrink later redeliveries differently.
      */
     private void acknowledge(int member, int epoch) {
         List<Long> own = List.copyOf(held.get(random.nextInt(8) == 0 ? 1 - member : member));

@@ -5,28 +5,28 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Topics that are created during a fault. Those whose creation was acknowledged must exist when the
- * cluster has recovered. Any thread.
+ * Topics that are created during a fault. Those whose creation was acknowledged must exist after
+ * the cluster has recovered. Thread-safe.
  */
 final class AcknowledgedTopics {
 
     private final Topics topics;
     private final String prefix;
 
-    /** How many partitions each topic is to have. */
+    /** The expected partition count of each topic. */
     private final Map<String, Integer> acknowledged = new LinkedHashMap<>();
 
     private int asked;
 
     /**
-     * @param prefix of the topics' names
+     * @param prefix the prefix of the topic names
      */
     AcknowledgedTopics(Topics topics, String prefix) {
         this.topics = topics;
         this.prefix = prefix;
     }
 
-    /** Asks for one more topic; an error is an answer as well. */
+    /** Tries to create one more topic. A failure is logged. */
     synchronized void ask() throws InterruptedException {
         String name = prefix + "-" + ++asked;
         try {
@@ -37,7 +37,7 @@ final class AcknowledgedTopics {
         }
     }
 
-    /** Asks for one more topic, and then for more partitions of it. */
+    /** Tries to create one more topic, and then adds partitions to it. */
     synchronized void askForMore(int partitions) throws IOException, InterruptedException {
         ask();
         String name = prefix + "-" + asked;
@@ -47,7 +47,7 @@ final class AcknowledgedTopics {
         }
     }
 
-    /** Asks for one topic after the other until the time is up, whatever is answered. */
+    /** Tries to create topics one after another for the given time, regardless of errors. */
     void askFor(int seconds) throws InterruptedException {
         long untilNs = System.nanoTime() + seconds * 1_000_000_000L;
         while (System.nanoTime() < untilNs) {
@@ -56,7 +56,7 @@ final class AcknowledgedTopics {
     }
 
     /**
-     * @throws IllegalStateException when one of them is gone, or has too few partitions
+     * @throws IllegalStateException if an acknowledged topic is missing or has too few partitions
      */
     synchronized void requireKept() throws IOException, InterruptedException {
         if (acknowledged.isEmpty()) {
@@ -72,7 +72,7 @@ final class AcknowledgedTopics {
         }
     }
 
-    /** Deletes the topics, also those whose creation has an unknown outcome. */
+    /** Deletes the topics, including those whose creation has an unknown outcome. */
     synchronized void tidy() throws IOException, InterruptedException {
         if (asked == 0) {
             return;

@@ -10,9 +10,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Administrative changes during a fault: reassignments, some of which are cancelled, elections of
- * leaders, new topics and new partitions. From {@link #begin} to {@link #settle}, one thing after
- * the other.
+ * Administrative changes during a fault: reassignments, some of which are cancelled, leader
+ * elections, new topics and new partitions. They run one at a time, from {@link #begin} to {@link
+ * #settle}.
  */
 final class AdministrativeChanges {
 
@@ -35,9 +35,9 @@ final class AdministrativeChanges {
     private int refusals;
 
     /**
-     * @param topic whose replicas are moved
+     * @param topic the topic whose replicas are moved
      * @param promises shared with the faults
-     * @param brokers among which they are moved; more than a partition has replicas
+     * @param brokers the candidate brokers, more than the replication factor
      */
     AdministrativeChanges(
             Topics topics,
@@ -60,9 +60,8 @@ final class AdministrativeChanges {
     }
 
     /**
-     * Begins no further change, and waits for the present one.
-     *
-     * @throws IllegalStateException when that does not end, or ended before it was told to
+     * Stops starting changes, and waits for the current one.
+     * @throws IllegalStateException if the thread does not stop, or has stopped prematurely
      */
     void settle() throws InterruptedException {
         Thread running = Objects.requireNonNull(thread, "it was not begun");
@@ -81,7 +80,7 @@ final class AdministrativeChanges {
                 "%s: %d times other replicas, %d things refused%n", topic, moves, refusals);
     }
 
-    /** Begins no further change, and returns without waiting, since the cluster may not recover. */
+    /** Stops starting changes, and returns without waiting, because the cluster may not recover. */
     void abandon() {
         isOn = false;
     }
@@ -91,7 +90,7 @@ final class AdministrativeChanges {
             try {
                 step();
             } catch (IOException e) {
-                // During a fault the cluster may refuse a change, but it must keep those that it
+                // During a fault the cluster may reject a change, but it must keep those that it
                 // has acknowledged.
                 refusals++;
             } catch (InterruptedException e) {

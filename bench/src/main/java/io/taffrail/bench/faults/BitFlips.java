@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** One bit of one file of a broker turns over while the broker is down. */
+/** Faults that flip one bit in a file of a stopped broker. */
 final class BitFlips {
 
-    /** Chooses one of files that are sorted by name. */
+    /** Chooses one file from a list that is sorted by name. */
     interface Choice {
         Path of(List<Path> files);
     }
 
-    // These files belong to the whole disk, and not to one partition.
+    // These files belong to the log directory, not to one partition.
     private static final String CHECKPOINT = "checkpoint";
     private static final String JOURNAL = ".0";
 
@@ -29,8 +29,8 @@ final class BitFlips {
     static List<Fault> all() {
         List<Fault> all = new ArrayList<>();
         for (Role role : List.of(Role.LEADER, Role.FOLLOWER)) {
-            // Damage at the same place in two replicas would be two failed disks, so each load has
-            // one flip.
+            // Damage at the same position in two replicas would amount to two failed disks, so each
+            // load has one flip.
             all.add(
                     flip("flip-sealed", role, "sealed segment", ".log", List::getFirst)
                             .onceInALoad());
@@ -65,7 +65,7 @@ final class BitFlips {
                 .withBallast();
     }
 
-    /** Those of the partition, and of the whole disk. */
+    /** The matching files of the partition and of the log directory. */
     private static List<Path> files(FaultContext context, Node node, String suffix)
             throws IOException {
         String folder = "/" + context.topic() + "-" + context.partition() + "/";
@@ -78,17 +78,17 @@ final class BitFlips {
                                         || file.contains(folder)));
     }
 
-    /** Whether there is such a file with something in it; of a node that runs. */
+    /** Whether a running node has a matching, non-empty file. */
     private static boolean has(Node node, Predicate<String> wanted) {
         try {
             return !files(node, wanted).isEmpty();
         } catch (IOException | UncheckedIOException e) {
-            // None, or files came and went.
+            // There is none, or files changed during the scan.
             return false;
         }
     }
 
-    /** The node's files that have something in them, sorted by name. */
+    /** The node's matching, non-empty files, sorted by name. */
     static List<Path> files(Node node, Predicate<String> wanted) throws IOException {
         try (Stream<Path> all = Files.walk(node.data())) {
             List<Path> found =
@@ -104,7 +104,10 @@ final class BitFlips {
         }
     }
 
-    /** A position in the written part: after it an index and a Raft log are filled with zeros. */
+    /**
+     * Flips a bit in the written part of the file, because indexes and Raft logs are padded with
+     * zeros.
+     */
     static void flip(Path path, RandomGenerator chance) throws IOException {
         long at = chance.nextLong(writtenBytes(Files.readAllBytes(path)));
         int bit = chance.nextInt(8);
@@ -117,7 +120,7 @@ final class BitFlips {
         System.err.printf("flipped bit %d of byte %d of %s%n", bit, at, path);
     }
 
-    /** How much of a file lies before the zeros at its end; at least 1. */
+    /** The length of the content without its trailing zeros, at least 1. */
     static int writtenBytes(byte[] content) {
         int end = content.length;
         while (end > 1 && content[end - 1] == 0) {

@@ -5,28 +5,28 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the checker found: for each kind of violation how many, and some of them in words. */
+/** The checker's findings: a count and a few descriptions for each kind of violation. */
 final class CheckResult {
 
     private static final int TOLD_MAX = 5;
 
     /** The kinds of violations. */
     enum Violation {
-        /** Acknowledged, and not in the log. */
+        /** An acknowledged record is not in the log. */
         LOST,
-        /** In the log, and never delivered to a reader or to any worker of a queue. */
+        /** A record in the log was never delivered to a reader or to any worker of a queue. */
         UNSEEN,
-        /** Twice in the log although its client is idempotent. */
+        /** A record of an idempotent client is in the log twice. */
         DUPLICATED,
-        /** In another order than its client's, within a partition. */
+        /** A client's records are out of order within a partition. */
         REORDERED,
         /** Two clients got different records for one offset. */
         INCONSISTENT,
-        /** A reader was shown an offset again, or an older one. */
+        /** A reader received the same offset again, or an older one. */
         WENT_BACK,
-        /** A reader was shown an offset without the one before. */
+        /** A reader skipped an offset. */
         SKIPPED,
-        /** Read, but sent by no client. */
+        /** A record was read that no client sent. */
         INVENTED,
         /** Only some records of a transaction are committed. */
         PARTIAL,
@@ -34,7 +34,7 @@ final class CheckResult {
         LOST_UPDATE,
         /** A table read missed a write that was acknowledged before it. */
         STALE,
-        /** A reader of committed records received an aborted one. */
+        /** A {@code read_committed} consumer received an aborted record. */
         ABORTED_READ,
         /** A reader that started after a purge received a purged record. */
         PURGED_READ,
@@ -42,7 +42,7 @@ final class CheckResult {
         DROPPED,
         /** A writer made no progress on a healthy topic. */
         UNAVAILABLE,
-        /** A topic below its minimum of replicas acknowledged a write. */
+        /** A topic below {@code min.insync.replicas} acknowledged a write. */
         UNDER_REPLICATED,
         /** A group or queue still reports a backlog at the end. */
         NOT_DRAINED,
@@ -57,9 +57,8 @@ final class CheckResult {
     }
 
     /**
-     * One of them.
-     *
-     * @param atNs when what is wrong was acknowledged or shown, of {@link System#nanoTime}
+     * One violation.
+     * @param atNs the {@link System#nanoTime} at which the record was acknowledged or read
      */
     record Finding(Violation violation, String what, long atNs) {
         @Override
@@ -91,7 +90,7 @@ final class CheckResult {
         return counts.isEmpty();
     }
 
-    /** The first few of each kind. */
+    /** The first few findings of each kind. */
     List<Finding> findings() {
         return findings;
     }

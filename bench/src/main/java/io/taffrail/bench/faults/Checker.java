@@ -119,7 +119,7 @@ final class Checker {
         }
     }
 
-    /** Each client sends its records in order, and the first place of each counts. */
+    /** Each client sends its records in order. Only the first copy of a record counts. */
     private void checkOrder() {
         Map<String, List<Operation>> byClient = new TreeMap<>();
         for (Operation each : history.operations()) {
@@ -147,8 +147,8 @@ final class Checker {
     }
 
     /**
-     * The place of an acknowledged record: the acknowledged offset, or the first place in the log
-     * when the acknowledgement has no offset (DUPLICATE_SEQUENCE_NUMBER).
+     * The position of an acknowledged record: the acknowledged offset, or that of its first copy in
+     * the log if the response has no offset (DUPLICATE_SEQUENCE_NUMBER).
      */
     private Place acknowledged(Operation operation) {
         long offset = operation.offset() >= 0 ? operation.offset() : firstOffset(operation);

@@ -35,7 +35,10 @@ final class Clients {
         return threads.stream().map(Thread::getName).toList();
     }
 
-    /** Delays the calling client, also for as long as it is paused. False when it must stop. */
+    /**
+     * Delays the calling client, and blocks while the clients are paused. Returns false if it must
+     * stop.
+     */
     boolean proceedAfter(long delayNs) {
         sleep(delayNs);
         while (isPaused && !isStopped) {

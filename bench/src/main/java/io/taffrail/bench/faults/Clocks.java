@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Clocks that are set while their node runs, by Debian's libfaketime. */
+/** Faults that change the clock of a running node, using Debian's libfaketime. */
 final class Clocks {
 
     private static final int HOUR_S = 3_600;
@@ -23,7 +23,7 @@ final class Clocks {
                 clock("clock-back-controller", Role.CONTROLLER, "controller", -HOUR_S));
     }
 
-    /** All nodes of the kind are restarted under clocks that can be set, one after the other. */
+    /** First restarts all nodes of the kind with libfaketime, one at a time. */
     private static Fault clock(String name, Role role, String kind, int seconds) {
         String title = role == Role.CONTROLLER ? "active controller" : role.word();
         return Fault.of(
@@ -87,8 +87,8 @@ final class Clocks {
                 "1",
                 "DONT_FAKE_MONOTONIC",
                 "1",
-                // The JVM waits by the monotonic clock. With libfaketime's workaround for other
-                // programs its waits would end at once.
+                // The JVM waits on the monotonic clock. With libfaketime's workaround for other
+                // programs, its waits would return immediately.
                 "FAKETIME_FORCE_MONOTONIC_FIX",
                 "0");
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** One bit of one file of a controller turns over while the controller is down. */
+/** Faults that flip one bit in a file of a stopped controller. */
 final class ControllerFlips {
 
     private ControllerFlips() {}
@@ -21,8 +21,8 @@ final class ControllerFlips {
     }
 
     /**
-     * @param isInOrder whether the controller is stopped in order, which leaves a snapshot, and not
-     *     killed
+     * @param isInOrder whether the controller is stopped gracefully, which leaves a snapshot,
+     * instead of killed
      */
     private static Fault flip(
             String name, String what, boolean isInOrder, Predicate<String> wanted) {

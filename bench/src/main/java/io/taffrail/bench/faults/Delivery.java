@@ -1,6 +1,6 @@
 package io.taffrail.bench.faults;
 
-/** What the manual guarantees to a reader within a partition. */
+/** The documented delivery guarantee for a reader within a partition. */
 enum Delivery {
     /** Every committed record once, in order. */
     EXACTLY_ONCE,

@@ -4,7 +4,7 @@ import io.taffrail.bench.faults.Fault.Trait;
 import java.io.IOException;
 import java.util.List;
 
-/** Disks that are full, that cannot be written, or that lose what was not synced. */
+/** Faults in which a disk fills up, becomes read-only, or loses unsynced data. */
 final class DiskFaults {
 
     private static final int SICK_S = 6;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gives nodes disks of their own, on which things can go wrong. Needs root. */
+/** Gives nodes dedicated disks for fault injection. Requires root. */
 final class Disks implements AutoCloseable {
 
     /** Slightly above the minimum size of XFS. */
@@ -17,7 +17,7 @@ final class Disks implements AutoCloseable {
     private static final Disk SMALL = new Disk("tmpfs", 400 << 20);
     private static final Disk LOOP = new Disk("ext4", 2L << 30);
 
-    /** EXT4_IOC_SHUTDOWN with NOLOGFLUSH: nothing is written from now on, as if power had gone. */
+    /** EXT4_IOC_SHUTDOWN with NOLOGFLUSH: stops all writes, as a power loss does. */
     private static final String SHUT_DOWN =
             "import fcntl,os,struct,sys;"
                     + "fcntl.ioctl(os.open(sys.argv[1],os.O_RDONLY),0x8004587d,struct.pack('I',2))";
@@ -29,7 +29,7 @@ final class Disks implements AutoCloseable {
     private record Disk(String fileSystem, long bytes) {}
 
     /**
-     * @param fileSystem of the disks that a topic fills
+     * @param fileSystem the file system of the disks that a topic fills
      */
     Disks(FaultCluster cluster, String fileSystem) {
         this.cluster = cluster;
@@ -44,19 +44,19 @@ final class Disks implements AutoCloseable {
         return fileSystem;
     }
 
-    /** The nodes restart with their data on small disks in memory. */
+    /** Restarts the nodes with their data on small in-memory disks. */
     void moveToSmall(List<Node> nodes) throws IOException, InterruptedException {
         move(nodes, SMALL);
     }
 
     /**
-     * The nodes restart with their data on ext4, which the kernel makes read-only after an error.
+     * Restarts the nodes with their data on ext4, which the kernel makes read-only after an error.
      */
     void moveToLoop(List<Node> nodes) throws IOException, InterruptedException {
         move(nodes, LOOP);
     }
 
-    /** The nodes restart with their data on small disks with the selected file system. */
+    /** Restarts the nodes with their data on small disks with the selected file system. */
     void moveToFillable(List<Node> nodes) throws IOException, InterruptedException {
         move(nodes, fillable);
     }
@@ -130,8 +130,8 @@ final class Disks implements AutoCloseable {
     }
 
     /**
-     * What was not synced is gone. The processes are stopped before: a sync that runs while the
-     * file system is shut down sometimes reports success although it failed.
+     * Discards unsynced data. The processes are stopped first, because a sync that runs while the
+     * file system shuts down sometimes reports success although it failed.
      */
     void stopWriting(Node node) throws IOException, InterruptedException {
         requireMoved(node);
@@ -154,10 +154,10 @@ final class Disks implements AutoCloseable {
         }
     }
 
-    /** For a node that has ended: its file system is checked, as at a boot, and mounted. */
+    /** Checks the file system of a stopped node, as at boot, and mounts it again. */
     void mountAgain(Node node) throws IOException, InterruptedException {
         unmount(node);
-        // 1 and 2 mean that errors were corrected.
+        // Exit statuses 1 and 2 mean that errors were corrected.
         Shell.run("bash", "-c", "e2fsck -fy \"$0\" || [ $? -le 2 ]", image(node).toString());
         mount(node, LOOP);
     }
@@ -176,7 +176,7 @@ final class Disks implements AutoCloseable {
                 });
     }
 
-    /** Removes the disks; the nodes start with the data that was on them. */
+    /** Removes the disks, and restarts the nodes with the data that was on them. */
     void moveBack() throws IOException, InterruptedException {
         close();
         cluster.startAll();

@@ -6,38 +6,37 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One kind of fault. The runner starts the processes again that it ends.
- *
+ * One kind of fault. The runner restarts any process that the fault stops.
  * @param name its name on the command line
- * @param on the affected nodes, in words
- * @param prepare is done before the load begins
- * @param harm is done under load, once in each round, and undone before it returns
- * @param tidy is done after the load has been judged
+ * @param on a description of the affected nodes
+ * @param prepare runs before the load starts
+ * @param harm runs under load, once per round, and reverts the fault before it returns
+ * @param tidy runs after the load has been checked
  */
 record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm, Step tidy) {
 
-    /** What a fault needs, and what the checks may expect of it. */
+    /** A requirement of a fault, or an expectation of the checks. */
     enum Trait {
         /** Each node needs a network namespace. */
         APART,
-        /** Replicas move meanwhile, for which there is a fourth broker. */
+        /** Replicas are reassigned during the fault, which needs a fourth broker. */
         MOVING,
-        /** It leaves a state in which it cannot be repeated under the same load. */
+        /** The fault cannot be repeated under the same load. */
         ONCE,
         /** The topic needs several segments before the load begins. */
         BALLAST,
         /** It needs a broker that has never been started. */
         ADDS_BROKER,
         NEEDS_ROOT,
-        /** It reaches nodes without TLS, or at addresses that the certificate lacks. */
+        /** It reaches nodes without TLS, or at addresses that are not in the certificate. */
         NEEDS_PLAINTEXT,
         /** The gateways stay healthy, so they must keep their readers connected. */
         SPARES_GATEWAYS,
-        /** Exiting is a correct reaction of a node. */
+        /** A node may exit in response to the fault. */
         MAY_EXIT
     }
 
-    /** A part of a fault. */
+    /** One phase of a fault. */
     @FunctionalInterface
     interface Step {
         void run(FaultContext context) throws IOException, InterruptedException;
@@ -50,7 +49,10 @@ record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm,
         return new Fault(name, on, Set.of(), NOTHING, harm, NOTHING);
     }
 
-    /** In a cluster whose nodes have networks of their own; every cut is healed at the end. */
+    /**
+     * A fault for a cluster with one network namespace per node. It ends by healing all network
+     * partitions.
+     */
     static Fault ofNetwork(String name, String on, Step harm) {
         Step harmAndHeal =
                 context -> {
@@ -60,7 +62,7 @@ record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm,
         return of(name, on, harmAndHeal).with(Trait.APART, Trait.NEEDS_ROOT, Trait.NEEDS_PLAINTEXT);
     }
 
-    /** A fault of the one node that has the role. */
+    /** A fault of the node that has the role. */
     static Fault of(String name, Role role, Step harm) {
         Fault fault = of(name + "-" + role.word(), role.word(), harm);
         return role == Role.GATEWAY ? fault : fault.with(Trait.SPARES_GATEWAYS);
@@ -100,13 +102,13 @@ record Fault(String name, String on, Set<Trait> traits, Step prepare, Step harm,
         return with(Trait.ONCE);
     }
 
-    /** While operators change the cluster; see {@link AdministrativeChanges}. */
+    /** The same fault with concurrent {@link AdministrativeChanges}. */
     Fault whileMoving() {
         return new Fault(name + MOVES, on + ", while replicas move", traits, prepare, harm, tidy)
                 .with(Trait.MOVING);
     }
 
-    /** The faults with that name or of that kind. */
+    /** The faults with that name or in that set. */
     static List<Fault> named(String wanted) {
         boolean isMoving = wanted.endsWith(MOVES);
         String name = isMoving ? wanted.substring(0, wanted.length() - MOVES.length()) : wanted;

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three controllers, three brokers or more, and two gateways, each a process that a fault can be
- * done to.
+ * A cluster of processes for fault injection: three controllers, three or more brokers, and two
+ * gateways.
  */
 final class FaultCluster implements AutoCloseable {
 
-    /** The file beside the clusters' directories that resolves the names of separated nodes. */
+    /** The hosts file for nodes in network namespaces. It is next to the clusters' directories. */
     static final String HOSTS = "hosts";
 
     private static final int CONTROLLERS = 3;
@@ -48,10 +48,9 @@ final class FaultCluster implements AutoCloseable {
 
     /**
      * Creates the directories of the nodes, without starting them.
-     *
-     * @param home of the launcher
-     * @param directory for its data, which must not exist
-     * @param port the first of some 200 ports that are free
+     * @param home the directory of the launcher
+     * @param directory the data directory, which must not exist
+     * @param port the first of about 200 free ports
      * @param keyStore enables TLS
      */
     FaultCluster(Path home, Path directory, int port, Shape shape, @Nullable Path keyStore)
@@ -102,7 +101,9 @@ final class FaultCluster implements AutoCloseable {
         this.topics = new Topics(endpoints);
     }
 
-    /** The command creates the folders and starts the nodes, which are then killed at once. */
+    /**
+     * The command creates the directories and starts the nodes, which are then killed immediately.
+     */
     private static List<Node> layOut(Path home, Path directory, int port, int brokers)
             throws IOException, InterruptedException {
         Path told = Files.createTempFile("taffrail-cluster-up", ".log");
@@ -159,7 +160,9 @@ final class FaultCluster implements AutoCloseable {
         }
     }
 
-    /** Each port belongs to one node, so every mention of it gets that node's host name. */
+    /**
+     * Each port belongs to one node, so every address with that port gets that node's host name.
+     */
     private static void giveAddresses(List<Node> nodes, Namespaces network) throws IOException {
         for (Node reader : nodes) {
             String text = Files.readString(reader.settingsFile()).replace("\\:", ":");
@@ -244,8 +247,8 @@ final class FaultCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until every node says that it is ready, every replica is in sync, every controller has
-     * what the active one has, and all of them report the same metadata.
+     * Waits until every node is ready, every replica is in sync, and all controllers have caught up
+     * with the active one and report the same metadata.
      */
     void awaitWhole() {
         for (Node each : nodes) {
@@ -285,7 +288,7 @@ final class FaultCluster implements AutoCloseable {
                 .isPresent();
     }
 
-    /** The one that leads; waits while there is none. */
+    /** Waits until there is an active controller, and returns it. */
     Node activeController() {
         List<Node> found = new ArrayList<>();
         await(
@@ -298,7 +301,7 @@ final class FaultCluster implements AutoCloseable {
         return found.getFirst();
     }
 
-    /** The rolling restart that an operator would do. */
+    /** Performs a rolling restart with the operator's command. */
     void rollingRestart() throws IOException, InterruptedException {
         Shell.run(
                 NodeSettings.environment(webhookUrl),
@@ -366,7 +369,7 @@ final class FaultCluster implements AutoCloseable {
         }
     }
 
-    /** Disks that a fault gave to a node and that an interruption has left. */
+    /** Unmounts the disks that an interrupted fault has left behind. */
     private void unmountAll() {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/mounts"))) {

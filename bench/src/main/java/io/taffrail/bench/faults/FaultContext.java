@@ -9,9 +9,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * The roles of the nodes when a fault begins, and the actions that faults consist of.
- *
- * @param partition the one whose leader and follower these are
- * @param promises topics that a fault makes on the way
+ * @param partition the partition that the leader and follower roles refer to
+ * @param promises the topics that are created during a fault
  * @param chance the source of all random choices
  */
 record FaultContext(
@@ -28,7 +27,10 @@ record FaultContext(
 
     private static final int LONG_ENOUGH_S = 4;
 
-    /** The follower leads no partition of the topic where there is such a broker. */
+    /**
+     * Assigns the roles. If possible, the follower is a broker that leads no partition of the
+     * topic.
+     */
     static FaultContext of(
             FaultCluster cluster,
             RecordedLoad load,
@@ -88,7 +90,7 @@ record FaultContext(
         }
     }
 
-    /** Kills them, and starts them again after some time. */
+    /** Kills the nodes, and restarts them after a delay. */
     void killAndRestart(List<Node> nodes) throws IOException, InterruptedException {
         kill(nodes);
         rest(LONG_ENOUGH_S);
@@ -97,7 +99,7 @@ record FaultContext(
         }
     }
 
-    /** Stops it in order, as an operator would. */
+    /** Stops the node gracefully, as an operator would. */
     void stopInOrder(Node node) throws IOException, InterruptedException {
         node.signal("TERM");
         FaultCluster.await(node.name() + " to stop", () -> node.handle().isEmpty());
@@ -109,7 +111,7 @@ record FaultContext(
         node.signal("CONT");
     }
 
-    /** Stops its process with a signal, and starts it again after some time. */
+    /** Suspends the node's process with SIGSTOP, and restarts the node after a delay. */
     void stopProcess(Node node) throws IOException, InterruptedException {
         node.stopProcess();
         rest(LONG_ENOUGH_S);
@@ -139,7 +141,10 @@ record FaultContext(
         Clients.sleep(untilNs - System.nanoTime());
     }
 
-    /** Waits, or not, so that the next step comes after or before the other nodes have noticed. */
+    /**
+     * Waits or not, at random, so that the next step runs after or before the other nodes have
+     * detected the failure.
+     */
     void restPerhaps() {
         if (chance.nextBoolean()) {
             rest(LONG_ENOUGH_S);

@@ -32,7 +32,7 @@ final class FaultLoad {
 
     /**
      * @param first the number of the first round
-     * @param seed from which each round derives its own
+     * @param seed the base from which each round derives its seed
      */
     FaultLoad(
             FaultCluster cluster,
@@ -62,7 +62,7 @@ final class FaultLoad {
 
     /**
      * @param schedule the fault of each round
-     * @param seconds that all rounds take at least
+     * @param seconds the minimum duration of all rounds together
      */
     Load run(List<Fault> schedule, int seconds) throws IOException, InterruptedException {
         List<Fault> faults = schedule.stream().distinct().toList();

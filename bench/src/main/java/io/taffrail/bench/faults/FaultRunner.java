@@ -18,10 +18,10 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code bench/faults}: each fault so many times, some of them within each load, on a cluster that
- * stays; prints one row of Markdown for each fault. With {@code --mix}, different faults share one
- * load. A cluster in which a history was wrong, or that did not heal, is ended and its folders
- * stay; the next load gets a new one, and the exit code is 1.
+ * Implements {@code bench/faults}. It repeats each fault, several times per load, on a reused
+ * cluster, and prints one Markdown row per fault. With {@code --mix}, different faults share one
+ * load. If a history has a violation or the cluster does not recover, the cluster is stopped and
+ * its directories are kept, the next load gets a new cluster, and the exit status is 1.
  */
 public final class FaultRunner {
 
@@ -100,7 +100,7 @@ public final class FaultRunner {
         if (Stream.concat(mixed.stream(), separate.stream()).anyMatch(Fault::isApart)) {
             Namespaces.resolveFrom(runner.data.resolve(FaultCluster.HOSTS));
         }
-        // The nodes end with this process.
+        // The nodes stop when this process exits.
         Runtime.getRuntime().addShutdownHook(new Thread(runner::putAside));
         System.err.println("repeat this run with --seed " + runner.seed);
         System.out.println(FaultTable.head());
@@ -109,7 +109,7 @@ public final class FaultRunner {
             System.out.println(
                     FaultTable.row("mix", mix, runner.run("mix", schedule, 1).stream().toList()));
         }
-        // One cluster for as many as possible.
+        // Sorted so that consecutive faults can share a cluster.
         separate.sort(Comparator.comparing(Fault::isApart).thenComparing(Fault::isMoving));
         for (Fault each : separate) {
             System.out.println(FaultTable.row(each.name(), each.on(), runner.run(each)));
@@ -207,7 +207,7 @@ public final class FaultRunner {
         putAside();
     }
 
-    /** Ends the cluster; the next load gets another one. */
+    /** Stops the cluster. The next load gets a new one. */
     private synchronized void putAside() {
         FaultCluster present = current;
         if (present != null) {

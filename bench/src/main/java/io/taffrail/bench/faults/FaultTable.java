@@ -8,15 +8,14 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** One row of Markdown for each fault, over all of its loads. */
+/** Formats one Markdown row per fault, aggregated over all its loads. */
 final class FaultTable {
 
     private FaultTable() {}
 
     /**
-     * One load's outcome.
-     *
-     * @param gaps one for each of its rounds
+     * The outcome of one load.
+     * @param gaps one entry per round
      */
     record Load(long operations, long notOk, CheckResult result, List<RoundGaps> gaps) {
 

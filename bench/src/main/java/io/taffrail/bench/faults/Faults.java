@@ -46,7 +46,8 @@ final class Faults {
     }
 
     /**
-     * Each fault that many times, or once if it cannot be repeated, in an order given by the seed.
+     * Schedules each fault that many times, or once if it cannot be repeated, in an order given by
+     * the seed.
      */
     static List<Fault> mix(List<Fault> faults, int runs, long seed) {
         List<Fault> schedule = new ArrayList<>();

@@ -21,7 +21,10 @@ enum Feature {
     TRAILING_MARKER,
     /** A Java program copies a topic in transactions. */
     TRANSFORM,
-    /** So does a librdkafka program. It needs Python, so {@code all} does not include it. */
+    /**
+     * A librdkafka program copies a topic in transactions. It needs Python, so {@code all} does not
+     * include it.
+     */
     LIBRDKAFKA;
 
     /** Parses the value of {@code --workload}. {@code log} names the clients that always run. */

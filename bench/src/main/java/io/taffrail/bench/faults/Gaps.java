@@ -8,16 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** The longest times that clients went without success. */
+/** Computes the longest periods in which clients made no progress. */
 final class Gaps {
 
     private Gaps() {}
 
     /**
      * One client's longest gap.
-     *
-     * @param client its name, with the partition where it chooses one
-     * @param afterMs when it began, from the beginning of the watch
+     * @param client its name, with the partition if the client chooses one
+     * @param afterMs the start of the gap, relative to the start of the observed period
      */
     record Gap(String client, long lengthMs, long afterMs) {
         @Override
@@ -27,11 +26,10 @@ final class Gaps {
     }
 
     /**
-     * The longest time that each client had no record acknowledged in one partition; a client that
-     * chooses no partition counts as a whole.
-     *
-     * @param fromNs where the watch begins and {@code toNs} where it ends; what is silent until the
-     *     end is as long as until then
+     * The longest time without an acknowledgement, for each client and partition. A client that
+     * does not choose partitions has one gap overall.
+     * @param fromNs the start of the observed period, which ends at {@code toNs}; a gap that is
+     * still open ends there too
      */
     static List<Gap> ofWriters(List<Operation> operations, long fromNs, long toNs) {
         Map<String, LongStream.Builder> successes = new TreeMap<>();
@@ -47,7 +45,7 @@ final class Gaps {
         return longest(successes, fromNs, toNs);
     }
 
-    /** The longest time that each reader was shown nothing of a partition. */
+    /** The longest time without a record, for each reader and partition. */
     static List<Gap> ofReaders(Map<String, List<ReadRecord>> byReader, long fromNs, long toNs) {
         Map<String, LongStream.Builder> times = new TreeMap<>();
         byReader.forEach((reader, seen) -> {

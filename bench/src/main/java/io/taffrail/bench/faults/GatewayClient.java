@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends HTTP requests to one gateway, and switches to the next one after a failure. One thread. */
+/**
+ * Sends HTTP requests to one gateway, and switches to the next one after a failure. Not
+ * thread-safe.
+ */
 final class GatewayClient implements AutoCloseable {
 
     private static final long RETRY_NS = 50_000_000;
@@ -128,7 +131,7 @@ final class GatewayClient implements AutoCloseable {
     }
 
     /**
-     * @param headers names and values in turn
+     * @param headers alternating names and values
      */
     Response send(String method, String path, String body, String... headers) {
         HttpRequest request =

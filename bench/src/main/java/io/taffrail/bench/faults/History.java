@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What all clients of one topic did and saw. Any thread may add to it. */
+/** The operations and reads of all clients of one topic. Any thread may add to it. */
 final class History {
 
-    /** The reader that reads everything once more when the cluster is whole again. */
+    /** The reader that reads the whole log after the cluster has recovered. */
     static final String FINAL = "final";
 
     /** As {@link #FINAL}, but including aborted records. */
@@ -50,7 +50,7 @@ final class History {
     private final Queue<Disconnect> disconnects = new ConcurrentLinkedQueue<>();
     private final Queue<String> notes = new ConcurrentLinkedQueue<>();
 
-    /** Records the first number of the client, before any of its records can be read. */
+    /** Registers a record number of the client. Call it before the record can be read. */
     void begin(String client, long number) {
         sent.merge(client, number + 1, Math::max);
     }
@@ -142,7 +142,7 @@ final class History {
         return List.copyOf(operations);
     }
 
-    /** Each reader's sightings in the order in which it saw them. */
+    /** The records of each reader, in the order in which it received them. */
     Map<String, List<ReadRecord>> byReader() {
         Map<String, List<ReadRecord>> all = new TreeMap<>();
         for (ReadRecord each : sightings) {
@@ -151,12 +151,12 @@ final class History {
         return all;
     }
 
-    /** What the {@link #FINAL} reader saw. */
+    /** The records that the {@link #FINAL} reader received. */
     List<ReadRecord> log() {
         return byReader().getOrDefault(FINAL, List.of());
     }
 
-    /** Writes all events to a file, one in each line, to find out what went wrong. */
+    /** Writes all events to a file, one per line, for diagnosis. */
     void write(Path file) throws IOException {
         List<String> lines = new ArrayList<>();
         Stream.of(readers.values(), purges, disconnects, notes, operations, sightings)

@@ -68,7 +68,7 @@ final class HttpLoad {
                             Outcome outcome = step.run(http, client, number);
                             // At the same pace as its rival, a client could lose every race.
                             delayNs = outcome == Outcome.FAILED ? periodNs / 10 : periodNs;
-                            // After a failure the client has switched already.
+                            // After a failure the client has already switched.
                             if (outcome != Outcome.UNKNOWN) {
                                 http.switchGateway();
                             }
@@ -97,7 +97,10 @@ final class HttpLoad {
         return response.outcome();
     }
 
-    /** The same value for every partition. It is not retried, since it has no key. */
+    /**
+     * Writes the same value to every partition. The request has no idempotency key, so it is not
+     * retried.
+     */
     private Outcome postTransaction(GatewayClient http, String client, long number) {
         String body =
                 IntStream.range(0, AtomicChecker.PARTITIONS)
@@ -116,7 +119,7 @@ final class HttpLoad {
     }
 
     /**
-     * Reads a key, and replaces what it has read. The time picks the key, so that clients collide.
+     * Reads a key and replaces that record. The key depends on the time, so that clients collide.
      */
     private Outcome update(GatewayClient http, String client, long number) {
         long startNs = System.nanoTime();

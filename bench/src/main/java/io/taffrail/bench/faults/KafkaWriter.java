@@ -15,8 +15,9 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A steady Kafka producer, acks=all, everything else at Kafka's defaults. Without idempotence it
- * has one request in flight at a time, or its own retries would change the order.
+ * A Kafka producer with a constant rate, acks=all and otherwise default settings. Without
+ * idempotence it has one request in flight at a time, because its retries would otherwise reorder
+ * records.
  */
 final class KafkaWriter {
 
@@ -32,7 +33,8 @@ final class KafkaWriter {
     private final Semaphore acknowledgements = new Semaphore(0);
 
     /**
-     * @param partitions how many it writes to in turn; one means the first
+     * @param partitions the number of partitions that it writes to round-robin, starting at
+     * partition 0
      */
     KafkaWriter(String name, RecordedTopic topic, IntSupplier partitions, boolean isIdempotent) {
         this.name = name;
@@ -56,7 +58,10 @@ final class KafkaWriter {
         producer.close(CLOSE_WITHIN);
     }
 
-    /** Sends so many records at once, each this much longer than it must be, and waits for them. */
+    /**
+     * Sends the given number of records without pausing, each padded by the given size, and waits
+     * for the responses.
+     */
     void fill(int count, int bytes) {
         String padding = " " + ".".repeat(bytes);
         for (int number = 0; number < count; number++) {

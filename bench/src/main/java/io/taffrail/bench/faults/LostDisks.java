@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes that come back with nothing, or with what they had some time ago. */
+/** Faults in which a node restarts with an empty or outdated data directory. */
 final class LostDisks {
 
     private static final int GONE_S = 2;
@@ -43,7 +43,7 @@ final class LostDisks {
         return role == Role.LEADER ? "" : "-" + role.word();
     }
 
-    /** A copy of a node that was stopped in order says of itself that it needs no recovery. */
+    /** The copy is taken after a graceful stop, so it is marked as not needing recovery. */
     private static void putBack(FaultContext context, Node node)
             throws IOException, InterruptedException {
         Path old = node.data().resolveSibling("data-old");
@@ -53,7 +53,8 @@ final class LostDisks {
         node.start();
         context.cluster().awaitWhole();
         if (node.role().equals("broker")) {
-            // It was the leader's, so it is again: what it has forgotten is what it led.
+            // Restore the original leader, so that the records that the node loses are ones that it
+            // led.
             context.cluster()
                     .topics()
                     .giveLead(context.topic(), context.partition(), context.leader());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import tools.jackson.databind.JsonNode;
 
-/** Reads what the cluster reports about itself: alerts, consumer lag and queue backlogs. */
+/** Reads the cluster's own reports: alerts, consumer lag and queue backlogs. */
 final class Monitor {
 
     static final String ALERTS_TOPIC = "alerts";

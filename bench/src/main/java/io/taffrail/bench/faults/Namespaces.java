@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A network namespace for each node, all on one bridge; the loads are outside, at the bridge. Where
- * the network is cut, nftables drops packets on arrival, so the sender gets no error. Needs root.
+ * One network namespace per node, all on one bridge. The clients run outside the namespaces, on the
+ * bridge. In a network partition, nftables drops packets on arrival, so the sender gets no error.
+ * Requires root.
  */
 final class Namespaces implements AutoCloseable {
 
@@ -39,9 +40,9 @@ final class Namespaces implements AutoCloseable {
         Shell.run("ip", "link", "set", BRIDGE, "up");
     }
 
-    /** Makes the node's namespace, and returns the words that run a command in it. */
+    /** Creates the node's namespace, and returns the prefix that runs a command in it. */
     List<String> add(String node) throws IOException, InterruptedException {
-        // Old addresses are reused only after those of all nodes have changed many times.
+        // Addresses rotate, so an old one is reused only after many replacements.
         do {
             lastNumber = lastNumber == NUMBER_MAX ? 11 : lastNumber + 1;
         } while (addresses.containsValue(SUBNET + lastNumber));
@@ -66,7 +67,7 @@ final class Namespaces implements AutoCloseable {
         return List.of("ip", "netns", "exec", name);
     }
 
-    /** Disconnects the node's machine, so that the end of its connections reaches no peer. */
+    /** Disconnects the node's machine, so that no peer sees its connections close. */
     void unplug(String node) throws IOException, InterruptedException {
         in(node, "ip", "link", "del", "eth0");
     }
@@ -126,7 +127,7 @@ final class Namespaces implements AutoCloseable {
         return address;
     }
 
-    /** The ports at which others find the node. */
+    /** The node's listening ports. */
     List<String> portsOf(Node node) throws IOException {
         Properties settings = node.settings();
         String http = settings.getProperty("server.port");
@@ -149,17 +150,17 @@ final class Namespaces implements AutoCloseable {
         throw new IllegalStateException(node.name() + " is not among its own peers");
     }
 
-    /** From now on nothing of what {@code from} sends arrives at {@code to}. */
+    /** Drops all packets from {@code from} to {@code to}. */
     void cut(String from, String to) throws IOException, InterruptedException {
         in(to, "nft", "add rule inet faults in ip saddr " + address(from) + " drop");
     }
 
-    /** From now on no packet from outside arrives at the node. */
+    /** Drops all inbound packets of the node. */
     void cutInbound(String node) throws IOException, InterruptedException {
         in(node, "nft", "add rule inet faults in iif eth0 drop");
     }
 
-    /** From now on nothing that the node sends arrives anywhere, not even outside the cluster. */
+    /** Drops all outbound packets of the node, including those to clients. */
     void cutOutbound(String node) throws IOException, InterruptedException {
         in(
                 node,
@@ -168,7 +169,7 @@ final class Namespaces implements AutoCloseable {
         in(node, "nft", "add rule inet faults out oif eth0 drop");
     }
 
-    /** From now on the node loses so many of a hundred packets that come to it. */
+    /** Drops the given percentage of the node's inbound packets. */
     void lose(String node, int percent) throws IOException, InterruptedException {
         in(
                 node,
@@ -176,17 +177,17 @@ final class Namespaces implements AutoCloseable {
                 "add rule inet faults in iif eth0 numgen random mod 100 < " + percent + " drop");
     }
 
-    /** Everything of the node arrives again. */
+    /** Removes all drop rules of the node. */
     void heal(String node) throws IOException, InterruptedException {
         in(node, "nft", "flush table inet faults");
     }
 
-    /** Removes all namespaces and links, also those of an interrupted run. */
+    /** Removes all namespaces and links, including those of an interrupted run. */
     @Override
     public void close() {
         try {
-            // A namespace takes its links away some time after it has gone, and the next one
-            // wants their names.
+            // Deleting a namespace removes its links asynchronously, and the next run needs their
+            // names.
             for (String line : Shell.run("ip", "-o", "link").split("\n")) {
                 Matcher link = LINK.matcher(line);
                 if (link.find()) {

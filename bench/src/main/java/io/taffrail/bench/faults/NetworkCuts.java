@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Networks that deliver nothing, in one way or both, to some or to all, for six seconds. */
+/** Network partitions of six seconds, in one direction or both, from some nodes or from all. */
 final class NetworkCuts {
 
     private static final int CUT_S = 6;
@@ -74,7 +74,7 @@ final class NetworkCuts {
         return role == Role.CONTROLLER ? "active controller" : role.word();
     }
 
-    /** Clients are outside of these networks and reach all nodes. */
+    /** Partitions between nodes only. Clients can still reach all nodes. */
     private static List<Fault> amongNodes() {
         return List.of(
                 Fault.ofNetwork(

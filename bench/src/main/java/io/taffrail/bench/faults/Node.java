@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a cluster that {@code taffrail cluster up} has laid out: its folder holds {@code
- * node.properties}, {@code pid}, {@code log} and {@code data}. A signal goes to a process only when
- * its command line names the folder.
+ * One node of a cluster created by {@code taffrail cluster up}. Its directory contains {@code
+ * node.properties}, {@code pid}, {@code log} and {@code data}. A process is signalled only if its
+ * command line contains that directory.
  */
 final class Node {
 
@@ -32,8 +32,8 @@ final class Node {
     private final Path folder;
     private final List<String> prefix = new ArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
-    // While a process starts another program (setsid, bash, java) it has no command line. So a
-    // process that had the folder in its command line once counts until it ends.
+    // A process has no command line while it executes another program (setsid, bash, java). A
+    // process that has matched once therefore counts as the node until it exits.
     private @Nullable ProcessHandle started;
 
     private boolean shouldRun;
@@ -48,7 +48,7 @@ final class Node {
         return requireNonNull(folder.getFileName()).toString();
     }
 
-    /** The word of the launcher: controller, broker or gateway. */
+    /** The launcher's subcommand: controller, broker or gateway. */
     String role() {
         return name().substring(0, name().indexOf('-'));
     }
@@ -65,13 +65,13 @@ final class Node {
         return folder.resolve("node.properties");
     }
 
-    /** The prefix of the node's command line from now on, such as {@code ip netns exec}. */
+    /** Sets a prefix for the node's command line, such as {@code ip netns exec}. */
     void runUnder(List<String> command) {
         prefix.clear();
         prefix.addAll(command);
     }
 
-    /** Environment variables for every later start. */
+    /** Adds environment variables for all later starts. */
     void addVariables(Map<String, String> more) {
         variables.putAll(more);
     }
@@ -154,9 +154,8 @@ final class Node {
     }
 
     /**
-     * To the process and what it started, which freezes it as its machine would.
-     *
-     * @param name of the signal, such as KILL; one that does not run takes none
+     * Signals the whole process group, which freezes or stops the node as its machine would.
+     * @param name the signal, such as KILL; nothing is sent if the node is not running
      */
     void signal(String name) throws IOException, InterruptedException {
         if (name.equals("KILL") || name.equals("TERM")) {
@@ -168,7 +167,7 @@ final class Node {
         }
     }
 
-    /** Sends a signal to the process alone; its watcher then kills it. */
+    /** Sends SIGSTOP to the main process only. Its watcher then kills it. */
     void stopProcess() throws IOException, InterruptedException {
         expectRunning(false);
         Optional<ProcessHandle> handle = handle();
@@ -195,7 +194,10 @@ final class Node {
                         .isPresent();
     }
 
-    /** The last command of the metadata log that a controller has applied; -1 when it says none. */
+    /**
+     * The index of the last metadata command that a controller has applied, or -1 if it reports
+     * none.
+     */
     long appliedIndex() {
         return get("/actuator/health")
                 .map(APPLIED::matcher)
@@ -204,7 +206,7 @@ final class Node {
                 .orElse(-1L);
     }
 
-    /** Whether a controller's log still lacks what the others have. */
+    /** Whether a controller's log has not yet caught up with the others. */
     boolean isJoining() {
         return Files.exists(data().resolve("metadata").resolve("joining"));
     }
@@ -217,7 +219,7 @@ final class Node {
                 + settings.getProperty("server.port");
     }
 
-    /** What the node answers with status 200; nothing when it does not. */
+    /** The body of a response with status 200, or empty. */
     Optional<String> get(String path) {
         try {
             var connection = (HttpURLConnection) URI.create(url() + path).toURL().openConnection();

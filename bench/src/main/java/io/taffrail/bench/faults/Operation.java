@@ -1,15 +1,15 @@
 package io.taffrail.bench.faults;
 
 /**
- * One record that a client wanted to be appended, and its outcome.
- *
- * @param number counts the client's records from 0; client and number are the record's value
- * @param partition the partition of the record, or -1 when it is unknown
- * @param startNs when the client first asked, and {@code endNs} when it knew the outcome, both of
- *     {@link System#nanoTime}
- * @param offset what was acknowledged, or -1 when it was not, or without a place
- * @param mayRepeat whether the log may have it twice: the client is not idempotent and one attempt
- *     of it ended without an answer
+ * One attempted append and its outcome.
+ * @param number the record's number within its client, from 0; the client and the number form the
+ * record's value
+ * @param partition the partition of the record, or -1 if it is unknown
+ * @param startNs the {@link System#nanoTime} of the first request; {@code endNs} is that of the
+ * outcome
+ * @param offset the acknowledged offset, or -1 if there was no acknowledgement or it had no offset
+ * @param mayRepeat whether the log may contain the record twice, because the client is not
+ * idempotent and one attempt got no response
  */
 record Operation(
         String client,

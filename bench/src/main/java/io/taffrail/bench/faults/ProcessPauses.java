@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Processes that are stopped by a signal: for good, or with all that they started for a while. */
+/**
+ * Faults that suspend a process with SIGSTOP, either permanently or, together with its children,
+ * for a while.
+ */
 final class ProcessPauses {
 
     private static final int[] LENGTHS_S = {3, 15, 60};

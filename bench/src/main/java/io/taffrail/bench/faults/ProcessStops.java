@@ -4,7 +4,7 @@ import io.taffrail.bench.faults.Fault.Trait;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Processes that end, by kill -9 or in order. */
+/** Faults that kill processes or stop them gracefully. */
 final class ProcessStops {
 
     private ProcessStops() {}

@@ -4,11 +4,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One record as a reader saw it.
- *
+ * One record as a reader received it.
  * @param key empty if the record has none
  * @param value without its padding
- * @param atNs when, of {@link System#nanoTime}
+ * @param atNs the {@link System#nanoTime} of the read
  */
 record ReadRecord(String reader, int partition, long offset, String key, String value, long atNs) {
 

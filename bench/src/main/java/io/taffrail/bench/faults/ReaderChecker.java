@@ -122,7 +122,7 @@ final class ReaderChecker {
                 .forEach(each -> report(Violation.UNSEEN, "never received", each));
     }
 
-    /** Of the records that the reader passed during that period, those that it must not miss. */
+    /** Returns those records skipped during the period that the reader was required to receive. */
     private List<ReadRecord> required(Collection<ReadRecord> missed, Interval period) {
         if (missed.isEmpty()
                 || (reader.delivery() == Delivery.AUTO_COMMIT && wasDisconnected(period))) {

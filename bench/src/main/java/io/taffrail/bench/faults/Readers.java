@@ -155,7 +155,7 @@ final class Readers implements AutoCloseable {
         isDraining = true;
     }
 
-    /** Checks the backlogs and alerts that the cluster reports now. */
+    /** Checks the backlogs and alerts that the cluster currently reports. */
     void checkIdle(Set<String> lastingAlerts, CheckResult result) {
         Map<String, Long> backlogs = new TreeMap<>();
         groups.forEach(each -> backlogs.put(each, Monitor.lag(http, each)));

@@ -92,7 +92,7 @@ final class RecordedLoad implements AutoCloseable {
         return options.features().contains(feature);
     }
 
-    /** Bounded, so that a low rate still allows the writes that {@link #checkWritable} requires. */
+    /** Capped, so that a low rate still allows the writes that {@link #checkWritable} requires. */
     private long slowPeriodNs() {
         return Math.min(5 * periodNs(), SLOW_PERIOD_NS_MAX);
     }
@@ -190,9 +190,8 @@ final class RecordedLoad implements AutoCloseable {
     }
 
     /**
-     * Waits until the selected readers have received the present records. The final check reports
-     * those that never do.
-     *
+     * Waits until the selected readers have received the existing records. The final check reports
+     * readers that never do.
      * @return the end offsets of those records
      */
     Map<TopicPartition, Long> awaitReaders(Predicate<Reader> selected) {

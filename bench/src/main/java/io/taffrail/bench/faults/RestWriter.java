@@ -1,8 +1,8 @@
 package io.taffrail.bench.faults;
 
 /**
- * POSTs one record after the other. If a gateway does not respond or returns 5xx, the record is
- * retried at the next one.
+ * POSTs one record at a time. If a gateway does not respond or returns 5xx, the record is retried
+ * at the next one.
  */
 record RestWriter(RecordedTopic topic) {
 

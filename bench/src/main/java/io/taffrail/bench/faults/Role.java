@@ -2,11 +2,11 @@ package io.taffrail.bench.faults;
 
 import java.util.function.Function;
 
-/** The role of a node that a fault targets. In each round other nodes may have it. */
+/** The role of the node that a fault targets. Roles are reassigned in each round. */
 enum Role {
     LEADER("leader", FaultContext::leader),
     FOLLOWER("follower", FaultContext::follower),
-    /** The active one. */
+    /** The active controller. */
     CONTROLLER("controller", FaultContext::controller),
     GATEWAY("gateway", FaultContext::gateway);
 

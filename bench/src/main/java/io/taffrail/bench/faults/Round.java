@@ -6,17 +6,17 @@ import java.util.stream.IntStream;
 
 /**
  * One repetition of a fault within a load.
- *
  * @param number counts the fault's repetitions from 1, over all loads
- * @param seed of what was chosen by chance in it
+ * @param seed the seed of the round's random choices
  * @param roles the nodes that had each role
- * @param fromNs when the harm began, and {@code toNs} when everything had been whole for a while,
- *     both of {@link System#nanoTime}
+ * @param fromNs the {@link System#nanoTime} at which the fault began; {@code toNs} is when the
+ * cluster had been healthy for a while
  */
 record Round(int number, long seed, String roles, long fromNs, long toNs) {
 
     /**
-     * How many repetitions each load takes: as many as may share one, and the last one the rest.
+     * Splits the repetitions among loads: the maximum for each load, and the remainder for the
+     * last.
      */
     static List<Integer> dealOut(int runs, int perLoad) {
         int loads = (runs + perLoad - 1) / perLoad;
@@ -25,7 +25,9 @@ record Round(int number, long seed, String roles, long fromNs, long toNs) {
                 .toList();
     }
 
-    /** The round in which something happened; none before the first and between two of them. */
+    /**
+     * The round in progress at the given time, or empty before the first round and between rounds.
+     */
     static Optional<Round> at(List<Round> rounds, long atNs) {
         return rounds.stream().filter(each -> each.fromNs <= atNs && atNs < each.toNs).findFirst();
     }

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The longest gaps of one round; what is silent when it ends is as long as until then. */
+/** The longest gaps of one round. A gap that is still open ends with the round. */
 record RoundGaps(List<Gap> writers, List<Gap> readers) {
 
     static RoundGaps of(History history, Round round) {
         Map<String, List<ReadRecord>> readers = history.byReader();
         readers.keySet().retainAll(Set.of(KafkaReader.NAME, SseReader.NAME));
-        // An added partition is silent until it exists.
+        // Ignore added partitions, which have no records before they exist.
         readers.values()
                 .forEach(records ->
                         records.removeIf(each -> each.partition() >= RecordedLoad.PARTITIONS));
@@ -30,7 +30,7 @@ record RoundGaps(List<Gap> writers, List<Gap> readers) {
                 Gaps.ofReaders(readers, round.fromNs(), round.toNs()));
     }
 
-    /** The longest gap in milliseconds of those clients; 0 where there are none. */
+    /** The longest gap of the matching clients in milliseconds, or 0 if there are none. */
     private static long longestMs(List<Gap> gaps, Predicate<String> client) {
         return gaps.stream()
                 .filter(each -> client.test(each.client()))

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/** A command of the machine, which must succeed. */
+/** Runs an external command, which must succeed. */
 final class Shell {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private Shell() {}
 
-    /** What it printed. */
+    /** Returns the command's output. */
     static String run(String... command) throws IOException, InterruptedException {
         return run(Map.of(), command);
     }

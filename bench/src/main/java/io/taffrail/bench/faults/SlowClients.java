@@ -34,7 +34,10 @@ import org.apache.kafka.common.requests.RequestUtils;
 /** Kafka producers and consumers on slow links, which must not delay the leader's other clients. */
 final class SlowClients {
 
-    /** Of each kind. Their requests together are several times the pool for produce requests. */
+    /**
+     * The number of producers, and of consumers. Together their requests are several times the size
+     * of the pool for produce requests.
+     */
     private static final int CLIENTS = 200;
 
     private static final int RECORD_BYTES = 900_000;
@@ -174,7 +177,7 @@ final class SlowClients {
                                                 .setPartitions(List.of(partition)))));
     }
 
-    /** In a version that names topics. */
+    /** Uses a version that identifies topics by name. */
     private static byte[] frame(ApiMessage request) {
         short version = 11;
         var header = new RequestHeader(ApiKeys.forId(request.apiKey()), version, "slow", 1);

@@ -87,7 +87,7 @@ final class SseReader {
         }
     }
 
-    /** An event and its id count only when the empty line after them has arrived. */
+    /** An event and its id count only once the terminating empty line has arrived. */
     private void read(BufferedReader lines) throws IOException {
         Map<String, String> event = new HashMap<>();
         String line;

@@ -18,8 +18,7 @@ final class TableChecker {
 
     /**
      * A read, and the conditional write that followed it.
-     *
-     * @param offset of the record that was read; -1 for none
+     * @param offset the offset of the record that was read, or -1 if there was none
      * @param update the value of the write
      */
     record Lookup(String key, long startNs, long offset, String update) {}

@@ -202,7 +202,7 @@ final class TopicFaults {
         FaultCluster cluster = context.cluster();
         Node broker = cluster.addBroker();
         try (var http = cluster.endpoints().http()) {
-            // A gateway that does not know the broker yet plans without it.
+            // A gateway that has not yet seen the broker plans without it.
             FaultCluster.await(
                     "a rebalance to assign replicas to " + broker.name(),
                     () -> {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** The topics of a cluster and their leaders, by Kafka's admin client. */
+/** Administers a cluster's topics and leaders through Kafka's admin client. */
 final class Topics {
 
     private static final short REPLICAS = 3;
@@ -86,7 +86,7 @@ final class Topics {
         }
     }
 
-    /** How many partitions each of these topics has; those that are not there are left out. */
+    /** The partition count of each of these topics. Missing topics are omitted. */
     Map<String, Integer> sizes(Set<String> wanted) throws IOException, InterruptedException {
         Set<String> there = new HashSet<>(names());
         there.retainAll(wanted);
@@ -136,7 +136,7 @@ final class Topics {
         }
     }
 
-    /** False also if the broker does not respond. */
+    /** Also false if the broker does not respond. */
     boolean hasReplicas(Node broker) {
         try (Admin admin = admin()) {
             return admin
@@ -154,7 +154,7 @@ final class Topics {
         }
     }
 
-    /** Asks for an election of the preferred leaders, without waiting for it. */
+    /** Requests a preferred leader election, without waiting for it. */
     void askForPreferred(String topic) throws IOException, InterruptedException {
         Set<TopicPartition> others = ledByOthers(topic);
         if (!others.isEmpty()) {
@@ -172,7 +172,7 @@ final class Topics {
     }
 
     /**
-     * Makes that replica the first of the partition's, and its leader. A simultaneous reassignment
+     * Makes the broker the partition's preferred replica and its leader. A concurrent reassignment
      * may undo either, so both are requested until the broker leads.
      */
     void giveLead(String topic, int partition, Node broker) {
@@ -185,7 +185,7 @@ final class Topics {
                 });
     }
 
-    /** Whether it leads; if not, what it lacks next has been asked for. */
+    /** Returns whether the broker leads, and otherwise requests the next step. */
     private boolean isGivenLead(String topic, TopicPartitionInfo partition, int broker) {
         if (partition.leader() != null && partition.leader().id() == broker) {
             return true;
@@ -204,7 +204,7 @@ final class Topics {
         return false;
     }
 
-    /** While replicas are moved there are more of them than a partition has otherwise. */
+    /** Limits the list, because a partition has additional replicas during a reassignment. */
     private static List<Integer> withFirst(
             int broker, List<org.apache.kafka.common.Node> replicas) {
         Stream<Integer> others =
@@ -215,7 +215,7 @@ final class Topics {
         return Stream.concat(Stream.of(broker), others).toList();
     }
 
-    /** Gives the partition these replicas, the first of which is preferred as its leader. */
+    /** Reassigns the partition to these replicas, the first of which is the preferred leader. */
     void reassign(String topic, int partition, List<Integer> replicas)
             throws IOException, InterruptedException {
         alter(topic, partition, Optional.of(new NewPartitionReassignment(replicas)));
@@ -237,7 +237,7 @@ final class Topics {
         }
     }
 
-    /** Whether partitions of those topics are being reassigned, or that is unknown. */
+    /** Whether partitions of those topics are being reassigned. Also true if that is unknown. */
     boolean isMoving(Predicate<String> topics) {
         try (Admin admin = admin()) {
             return admin.listPartitionReassignments().reassignments().get().keySet().stream()
@@ -256,7 +256,7 @@ final class Topics {
                 .collect(Collectors.toSet());
     }
 
-    /** The partitions once each of them has a leader. */
+    /** Waits until every partition has a leader, and returns the partitions. */
     List<TopicPartitionInfo> awaitLeaders(String topic) {
         List<TopicPartitionInfo> found = new ArrayList<>();
         FaultCluster.await(

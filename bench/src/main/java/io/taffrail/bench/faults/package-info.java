@@ -1,7 +1,7 @@
 /**
- * Causes faults in a cluster of real processes under a recorded load, removes them, and checks the
- * history of the clients. The checker is pure; every client has a thread of its own and only adds
- * to the {@link io.taffrail.bench.faults.History}. The servers are only accessed by their protocols
+ * Injects faults into a cluster of real processes under a recorded load, reverts them, and checks
+ * the clients' history. The checker is pure. Every client has its own thread and only adds to the
+ * {@link io.taffrail.bench.faults.History}. The servers are accessed only through their protocols
  * and processes.
  */
 @NullMarked

@@ -12,7 +12,7 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Finds the coordinator of each group, and asks again after a change. */
+/** Finds the coordinator of each group, and looks it up again after a change. */
 final class Coordinators {
 
     private static final int LANES = 4;
@@ -28,12 +28,15 @@ final class Coordinators {
         this.bootstrap = bootstrap;
     }
 
-    /** What an answer says of its success. */
+    /** Extracts the error code from a response. */
     interface Outcome<T> {
         Errors of(T response);
     }
 
-    /** Asks the group's coordinator until the answer is not that it is another, or not ready. */
+    /**
+     * Sends a request to the group's coordinator, and retries while the coordinator has moved or is
+     * not ready.
+     */
     <T extends ApiMessage> CompletableFuture<T> ask(
             String group, ApiMessage request, Class<T> type, Outcome<T> outcome) {
         int lane = Math.floorMod(group.hashCode(), LANES);

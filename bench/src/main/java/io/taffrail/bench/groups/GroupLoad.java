@@ -26,15 +26,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits, and what a takeover costs; the same requests for Kafka and for Taffrail.
- *
- * <ul>
- *   <li>{@code --action commits}: {@code --groups} committers, each with one commit under way, for
- *       {@code --seconds}
- *   <li>{@code --action fill}: one commit of each of {@code --groups} groups
- *   <li>{@code --action takeover --pid P}: ends that gateway at once, and asks each of {@code
- *       --groups} groups for its offset
- * </ul>
+ * Measures offset commits and coordinator failover, with the same requests for Kafka and Taffrail.
+ * <ul> <li>{@code --action commits}: {@code --groups} committers, each with one commit in flight,
+ * for {@code --seconds} <li>{@code --action fill}: one commit for each of {@code --groups} groups
+ * <li>{@code --action takeover --pid P}: kills that gateway, and fetches the offset of each of
+ * {@code --groups} groups </ul>
  */
 public final class GroupLoad {
 
@@ -84,7 +80,7 @@ public final class GroupLoad {
         }
     }
 
-    /** Newer versions of the protocol call a topic by its id. */
+    /** Newer protocol versions identify a topic by its id. */
     private static Uuid topicId(LoadOptions options) throws Exception {
         Map<String, Object> settings =
                 Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, options.text("bootstrap"));

@@ -19,9 +19,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many members join one group at once (KIP-848): prints {@code members=… seconds=… heartbeats=…},
- * the time until every partition is read by one member and all have reached the group's epoch. They
- * keep to the interval that the coordinator asks for.
+ * Joins many members to one KIP-848 group at once, and prints {@code members=… seconds=…
+ * heartbeats=…}: the time until every partition has one owner and all members have reached the
+ * group epoch. Members use the heartbeat interval that the coordinator returns.
  */
 public final class MemberLoad {
 
@@ -35,7 +35,7 @@ public final class MemberLoad {
     private final List<Member> members = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    /** What one member knows; changed by one answer at a time. */
+    /** The state of one member, updated by one response at a time. */
     private static final class Member {
         final String id;
         volatile int epoch;
@@ -102,7 +102,7 @@ public final class MemberLoad {
     }
 
     /**
-     * @param owned null when it is as it was said before
+     * @param owned null if unchanged since the last heartbeat
      */
     private void beat(Member member, @Nullable List<TopicPartitions> owned) {
         var request =

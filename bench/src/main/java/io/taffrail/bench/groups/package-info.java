@@ -1,4 +1,4 @@
-/** Consumer groups under load, on the wire that Kafka's clients use. */
+/** Consumer group benchmarks over the Kafka protocol. */
 @NullMarked
 package io.taffrail.bench.groups;
 

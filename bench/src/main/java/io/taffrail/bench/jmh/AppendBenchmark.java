@@ -35,11 +35,10 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * One append of a 16 KB batch as a producer sends it: checked down to every record, given its
- * offsets, and written to the page cache of a real disk. No sync: that is the disk's time, not
- * ours.
+ * Measures one append of a 16 KB producer batch: validating every record, assigning offsets, and
+ * writing to the page cache of a real disk. It excludes the sync, which would measure the disk.
  *
- * <p>The log is cut back after every iteration, so that the disk does not fill.
+ * <p>The log is truncated after every iteration, so that the disk does not fill.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

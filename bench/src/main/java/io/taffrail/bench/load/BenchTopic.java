@@ -10,8 +10,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * Creates a topic, so that no load measures the creation of its topic: with the server's own
- * defaults, or with so many replicas, two of which must be in sync.
+ * Creates a topic in advance, so that no benchmark measures topic creation. It uses the server's
+ * defaults, or the given replication factor with {@code min.insync.replicas=2}.
  */
 public final class BenchTopic {
 

@@ -28,13 +28,13 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compacted topic that is filled first and compacted when that is asked for. {@code --action
- * fill} writes so many records over so many keys, each key as often as any other; {@code --action
- * compact} begins compaction, waits until all closed segments are through, and prints {@code
- * records=… seconds=… records_per_s=…}.
+ * Fills a compacted topic, and compacts it on request. {@code --action fill} writes the given
+ * number of records, evenly distributed over the given number of keys. {@code --action compact}
+ * starts compaction, waits until all closed segments are compacted, and prints {@code records=…
+ * seconds=… records_per_s=…}.
  *
- * <p>How far a server is, Kafka writes into {@code cleaner-offset-checkpoint}, and Taffrail tells
- * over HTTP. {@code --clean} names either.
+ * <p>Kafka writes its progress to {@code cleaner-offset-checkpoint}, and Taffrail reports it over
+ * HTTP. {@code --clean} names the file or the URL.
  */
 public final class CompactionLoad {
 
@@ -89,7 +89,10 @@ public final class CompactionLoad {
         }
     }
 
-    /** Not compacted before it is full, and then with the same memory for keys on each server. */
+    /**
+     * Defers compaction until the topic is filled, and gives each server the same deduplication
+     * buffer size.
+     */
     private void create(int segmentBytes, String memoryBytes)
             throws ExecutionException, InterruptedException {
         try (Admin admin = admin()) {
@@ -143,7 +146,7 @@ public final class CompactionLoad {
         }
     }
 
-    /** Scattered, as the keys of real records are. */
+    /** Keys are scattered, like those of real records. */
     private static byte[] key(int number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number * 0x9E3779B97F4A7C15L).array();
     }
@@ -171,7 +174,7 @@ public final class CompactionLoad {
         return (System.nanoTime() - beganNs) / 1e9;
     }
 
-    /** -1 before the first compaction has ended. */
+    /** Returns -1 until the first compaction has finished. */
     private long cleanOffset(String where) throws Exception {
         Matcher found =
                 where.startsWith("http")

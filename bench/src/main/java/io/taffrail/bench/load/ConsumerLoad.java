@@ -11,12 +11,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads a topic from its beginning to its end with assigned partitions, and prints {@code records=…
- * mb=… seconds=… records_per_s=… mb_per_s=…}. Kafka's own ConsumerPerformance needs a consumer
- * group, whose join would be measured with it.
+ * Reads a whole topic with manually assigned partitions, and prints {@code records=… mb=… seconds=…
+ * records_per_s=… mb_per_s=…}. Kafka's ConsumerPerformance needs a consumer group, and would
+ * include the join in the measurement.
  *
- * <p>The clock runs from the first records in hand, so that neither class loading nor the metadata
- * round trip is counted; the client's defaults stand, as a user has them.
+ * <p>Timing starts when the first records arrive, which excludes class loading and the metadata
+ * round trip. The client uses its default settings.
  */
 public final class ConsumerLoad {
 

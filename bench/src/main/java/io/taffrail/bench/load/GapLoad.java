@@ -24,9 +24,9 @@ import org.apache.kafka.common.serialization.LongSerializer;
 
 /**
  * A producer with Kafka's defaults sends one record every few milliseconds to one partition, and a
- * consumer reads them, while the calling script causes faults. Prints {@code sent=… acked=…
- * failed=… lost=… twice=… gap_ms=… read_gap_ms=…}: the longest times between two acknowledgements
- * and between two records that are read, both after the warm-up, and what there is at the end.
+ * consumer reads them, while the calling script injects faults. Prints {@code sent=… acked=…
+ * failed=… lost=… twice=… gap_ms=… read_gap_ms=…}: the final counts, and the longest times between
+ * two acknowledgements and between two reads after the warm-up.
  */
 public final class GapLoad {
 

@@ -20,12 +20,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * End-to-end latency at a fixed rate: a producer (acks=all, the client's default linger) and a
- * consumer of the same partition in one process, so that one clock stamps both ends. Prints {@code
+ * Measures end-to-end latency at a fixed rate. A producer (acks=all, default linger) and a consumer
+ * of the same partition run in one process, so that both use the same clock. Prints {@code
  * records=… p50_ms=… p99_ms=… p999_ms=… max_ms=…}.
  *
- * <p>A record carries the time at which it was <em>due</em>, not the time of the call: a producer
- * that is held up counts against the server that held it (no coordinated omission).
+ * <p>A record carries the time at which it was <em>due</em>, not the time of the call, so a delayed
+ * producer counts against the server that delayed it (no coordinated omission).
  */
 public final class LatencyLoad {
 

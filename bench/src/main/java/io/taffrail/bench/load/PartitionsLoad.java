@@ -19,15 +19,12 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
- * Creates many partitions, and tells how long a cluster takes until something holds of all of them.
- * Prints {@code what=… partitions=… seconds=…}.
- *
- * <ul>
- *   <li>{@code --action create}: all are created, led, and have every replica in sync
- *   <li>{@code --action insync}: all are led and have every replica in sync; counted from the start
- *       of this process, which may come before the cluster's
- *   <li>{@code --action kill --pid P --broker N}: ends that process at once; all are led by others
- * </ul>
+ * Creates many partitions, and measures how long a cluster takes until all of them reach a given
+ * state. Prints {@code what=… partitions=… seconds=…}. <ul> <li>{@code --action create}: all are
+ * created, have a leader and have every replica in sync <li>{@code --action insync}: all have a
+ * leader and every replica in sync; timed from the start of this process, which may precede the
+ * cluster's <li>{@code --action kill --pid P --broker N}: kills that process; all have another
+ * leader </ul>
  */
 public final class PartitionsLoad {
 
@@ -60,7 +57,7 @@ public final class PartitionsLoad {
         Map<String, Object> settings =
                 Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, options.text("bootstrap"));
         try (Admin admin = Admin.create(settings)) {
-            // Connected, and its classes loaded, before the clock starts.
+            // Connect and load the client's classes before timing starts.
             load.connect(admin);
             long startNs = System.nanoTime();
             switch (action) {
@@ -110,7 +107,7 @@ public final class PartitionsLoad {
     }
 
     private void create(Admin admin) throws InterruptedException, ExecutionException {
-        // One after the other: a request has to be answered within its time.
+        // One topic at a time, so that each request completes within its timeout.
         for (String name : names()) {
             admin.createTopics(List.of(new NewTopic(name, partitionsEach, replicas))).all().get();
         }
@@ -139,7 +136,7 @@ public final class PartitionsLoad {
         return isLed(partition) && partition.isr().size() == replicas;
     }
 
-    /** A topic that is as wanted is not asked for again, so that the looking costs little. */
+    /** A topic that has reached the state is not queried again, which keeps polling cheap. */
     private void await(Admin admin, Predicate<TopicPartitionInfo> wanted)
             throws InterruptedException {
         long giveUpNs = System.nanoTime() + GIVE_UP_NS;
@@ -169,7 +166,7 @@ public final class PartitionsLoad {
                     && found.partitions().size() == partitionsEach
                     && found.partitions().stream().allMatch(wanted);
         } catch (ExecutionException | TimeoutException e) {
-            // Its broker may be the one that is gone.
+            // The request may have gone to the killed broker.
             return false;
         }
     }

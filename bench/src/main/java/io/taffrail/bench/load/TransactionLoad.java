@@ -10,7 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * One transactional producer that writes without a pause and commits every so often. With {@code
+ * A transactional producer that writes continuously and commits at an interval. With {@code
  * --commit-ms 0} each transaction has one record. Prints {@code records_per_s=…
  * transactions_per_s=… commit_p50_ms=… commit_p99_ms=…}.
  */
@@ -88,7 +88,7 @@ public final class TransactionLoad {
                         });
                 records++;
             } while (System.nanoTime() < commitAtNs);
-            // What is still on its way belongs to the throughput, not to the time of a commit.
+            // In-flight records count towards throughput, not commit latency.
             producer.flush();
             long committingNs = System.nanoTime();
             producer.commitTransaction();

@@ -1,6 +1,7 @@
 /**
- * Loads that use stock Java clients, and are the same for every server with that protocol. Each is
- * a process of its own; its main thread consumes, and {@code LatencyLoad} sends from a second.
+ * Load generators that use the stock Java clients and work against any server with the same
+ * protocol. Each runs as a separate process; its main thread consumes, and {@code LatencyLoad}
+ * sends from a second thread.
  */
 @NullMarked
 package io.taffrail.bench.load;

@@ -60,7 +60,7 @@ public final class FanoutLoad {
                 load.readSelected();
             }
             ByteBuffer request = US_ASCII.encode(isNats ? publications(burst) : post(burst, port));
-            // The first second compiles this client.
+            // The first second warms up this client's JIT.
             load.rate(request, (long) sockets * burst, 1);
             System.out.printf(
                     "deliveries_per_s=%d%n",

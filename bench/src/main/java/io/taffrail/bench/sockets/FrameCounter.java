@@ -6,9 +6,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the records in one socket's bytes: frame headers are read, payloads are searched for one
- * byte that each record's value has once and nothing else has. No JSON is parsed and no bytes are
- * kept, so a thousand of these cost less than the kernel's copies.
+ * Counts the records received on one socket. It reads frame headers and scans payloads for a marker
+ * byte that occurs once in each record's value and nowhere else. It parses no JSON and retains no
+ * bytes, so a thousand counters cost less than the kernel's copies.
  */
 final class FrameCounter {
 
@@ -32,7 +32,7 @@ final class FrameCounter {
         this.mark = mark;
     }
 
-    /** Takes everything between position and limit. */
+    /** Consumes all remaining bytes of the buffer. */
     void read(ByteBuffer received) {
         bytes += received.remaining();
         while (received.hasRemaining()) {

@@ -18,11 +18,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many WebSockets on one topic, each of which must receive every record that a producer sends over
- * the Kafka wire. Prints {@code sockets=… records=… complete=… seconds=… deliveries_per_s=…
- * mb_per_s=…} and fails when one socket lacks a record or has one too many.
+ * Opens many WebSockets on one topic, each of which must receive every record that a Kafka producer
+ * sends. Prints {@code sockets=… records=… complete=… seconds=… deliveries_per_s=… mb_per_s=…} and
+ * fails if any socket receives too few or too many records.
  *
- * <p>The clock runs from the first send to the last socket's last record.
+ * <p>Time is measured from the first send to the last socket's last record.
  */
 public final class SocketLoad {
 
@@ -113,7 +113,10 @@ public final class SocketLoad {
         }
     }
 
-    /** Returns when the last record came, or when nothing more does. */
+    /**
+     * Receives until all records have arrived or delivery stalls. Returns the time of the last
+     * record.
+     */
     private long receive(Selector selector, long startedNs) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         long expected = (long) sockets * records;

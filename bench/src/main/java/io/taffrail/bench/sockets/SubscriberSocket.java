@@ -7,8 +7,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One WebSocket that has only to listen. It upgrades while blocking, and is read without blocking
- * afterwards. It responds to pings, as a browser does.
+ * A WebSocket client that listens for records. The upgrade is blocking, and later reads are
+ * non-blocking. It responds to pings, as a browser does.
  */
 final class SubscriberSocket {
 
@@ -50,7 +50,10 @@ final class SubscriberSocket {
         return new SubscriberSocket(channel, new FrameCounter(mark));
     }
 
-    /** Byte by byte, so that frames which follow the head at once are left for the counter. */
+    /**
+     * Reads byte by byte, so that frames directly after the response headers are left for the
+     * counter.
+     */
     private static String readHead(SocketChannel channel) throws IOException {
         var head = new StringBuilder();
         ByteBuffer one = ByteBuffer.allocate(1);
@@ -67,13 +70,14 @@ final class SubscriberSocket {
         return channel;
     }
 
-    /** Reads what is there. Returns the number of records that were in it. */
+    /** Reads the available bytes and returns the number of records in them. */
     long read(ByteBuffer buffer) throws IOException {
         long before = counter.records();
         int bytes = channel.read(buffer.clear());
         while (bytes > 0) {
             counter.read(buffer.flip());
-            // A full buffer says that there may be more; the selector tells of it next time.
+            // A full buffer means that more may be available; otherwise the selector reports new
+            // data.
             bytes = buffer.limit() == buffer.capacity() ? channel.read(buffer.clear()) : 0;
         }
         if (bytes < 0 || counter.isClosed()) {
@@ -86,7 +90,7 @@ final class SubscriberSocket {
         return counter.records() - before;
     }
 
-    /** Sends a text of at most 125 bytes. */
+    /** Sends a text frame of at most 125 bytes. */
     void send(String text) throws IOException {
         send(TEXT, text.getBytes(StandardCharsets.UTF_8));
     }

@@ -1,6 +1,6 @@
 /**
- * A load of many WebSockets that costs next to nothing per record, since it shares the cores with
- * the server that it measures. One selector thread owns every socket.
+ * WebSocket load generators with minimal cost per record, because they share CPUs with the server
+ * under test. One selector thread owns all sockets.
  */
 @NullMarked
 package io.taffrail.bench.sockets;

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How long each stage took, of requests that came one after the other.
- *
- * @param tookNs for each stage, of all requests that went through all of them
+ * The duration of each stage for a series of sequential requests.
+ * @param tookNs per stage, the durations of all requests that passed through every stage
  */
 record Budget(List<Stage> stages, List<List<Long>> tookNs) {
 
@@ -16,7 +15,7 @@ record Budget(List<Stage> stages, List<List<Long>> tookNs) {
     record Call(String method, long enteredNs, long leftNs) {}
 
     /**
-     * @param calls in the order in which the methods were entered
+     * @param calls ordered by method entry time
      */
     static Budget of(List<Stage> stages, List<Call> calls) {
         List<List<Long>> tookNs = new ArrayList<>();
@@ -38,7 +37,10 @@ record Budget(List<Stage> stages, List<List<Long>> tookNs) {
         return new Budget(stages, tookNs);
     }
 
-    /** When the request began and each stage ended; empty for a request of another kind. */
+    /**
+     * The start time of the request and the end time of each stage; empty for a request of another
+     * type.
+     */
     private static Optional<List<Long>> ends(List<Stage> stages, List<Call> request) {
         List<Long> ends = new ArrayList<>();
         ends.add(request.getFirst().enteredNs());
@@ -62,7 +64,7 @@ record Budget(List<Stage> stages, List<List<Long>> tookNs) {
         return tookNs.getFirst().size();
     }
 
-    /** Lines of a table in Markdown. */
+    /** The rows of a Markdown table. */
     List<String> rows() {
         List<String> rows = new ArrayList<>();
         for (int i = 0; i < stages.size(); i++) {

@@ -3,10 +3,9 @@ package io.taffrail.bench.stages;
 import java.util.List;
 
 /**
- * A part of a request's way, which ends when a method is entered or left, and begins where the part
- * before it ends.
- *
- * @param method the class's simple name and the method's
+ * One stage of request processing. It starts where the previous stage ends, and ends on entry to or
+ * exit from a method.
+ * @param method the simple class name and the method name
  */
 record Stage(String name, String method, boolean isUntilLeft) {
 

@@ -11,8 +11,8 @@ import jdk.jfr.consumer.RecordedMethod;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * Prints what the stages of a produce and of a fetch took, from the method trace of a node's flight
- * recording (JEP 520). {@code bench/stages} makes it.
+ * Prints the duration of each stage of produce and fetch requests, from the method trace in a
+ * node's flight recording (JEP 520). {@code bench/stages} creates the recording.
  */
 public final class StageTimes {
 

@@ -1,4 +1,4 @@
-/** Where the time of a single request goes within a node. */
+/** The latency breakdown of a single request within a node. */
 @NullMarked
 package io.taffrail.bench.stages;
 

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Cuts a server's bytes into WebSocket frames, which come unmasked and whole (RFC 6455, 5.2). Keeps
- * the beginning of a frame until the rest has come.
+ * Splits a server's byte stream into WebSocket frames, which are unmasked and unfragmented (RFC
+ * 6455, 5.2). Buffers a partial frame until the rest arrives.
  */
 final class FrameAssembler {
 
@@ -27,7 +27,7 @@ final class FrameAssembler {
         void frame(int opcode, byte[] bytes, int from, int to);
     }
 
-    /** Takes everything between position and limit. */
+    /** Consumes all remaining bytes of the buffer. */
     void read(ByteBuffer received, Frames frames) {
         int arrived = received.remaining();
         if (kept.length < keptLength + arrived) {
@@ -44,11 +44,11 @@ final class FrameAssembler {
             at = end;
         }
         keptLength -= at;
-        // A thousand idle sockets are to cost nothing.
+        // Release the buffer, so that a thousand idle sockets use no memory.
         kept = keptLength == 0 ? NOTHING : Arrays.copyOfRange(kept, at, at + keptLength);
     }
 
-    /** Where the frame at that place ends, or -1 when it has not come yet. */
+    /** The end of the frame at that position, or -1 if the frame is incomplete. */
     private int endOfFrame(int at) {
         int there = keptLength - at;
         if (there < 2 || there < headerBytes(at)) {

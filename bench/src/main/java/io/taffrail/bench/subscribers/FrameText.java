@@ -4,8 +4,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the few members that a judge needs from a frame's JSON, without parsing the rest. The
- * load's own values are {@code id-NUMBER-xxx}, so none of these patterns can stand in one.
+ * Extracts the few fields that verification needs from a frame's JSON without parsing the rest. The
+ * generated values have the form {@code id-NUMBER-xxx}, so none of the patterns can occur in a
+ * value.
  */
 final class FrameText {
 

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A gateway of this machine: where it serves HTTP, and what its process costs. */
+/** A local gateway process: its HTTP port and its resource usage. */
 public record GatewayProcess(int httpPort, long pid) {
 
     private static final double TICKS_PER_S = 100;
@@ -18,7 +18,7 @@ public record GatewayProcess(int httpPort, long pid) {
 
     double cpuSeconds() throws IOException {
         String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-        // The name in brackets may hold blanks, so the fields are taken after it.
+        // The parenthesized command name may contain spaces, so split the fields after it.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]))
                 / TICKS_PER_S;
@@ -32,7 +32,7 @@ public record GatewayProcess(int httpPort, long pid) {
                 .orElse(0);
     }
 
-    /** As kill -9: nothing in the process gets to know. */
+    /** Kills the process without warning, like kill -9. */
     void kill() {
         ProcessHandle.of(pid)
                 .orElseThrow(() -> new IllegalStateException("there is no process " + pid))

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The records that all members of the group got together: how often each, and from which gateway
- * first. A record that comes twice must have come first by a gateway that was killed before it
- * could tell the coordinator; any other repetition is counted apart.
+ * Tracks the records that the group's members received, and through which gateway. A duplicate is
+ * expected only if the earlier delivery came from a gateway that was killed before it could commit
+ * to the coordinator; other duplicates are counted separately.
  */
 final class GroupJournal {
 
     private static final byte NONE = -1;
 
-    /** Per partition and offset, by which gateway the record came last. */
+    /** The gateway that last delivered each record, by partition and offset. */
     private final byte[][] from;
 
     private final boolean[] isDead;
@@ -59,7 +59,7 @@ final class GroupJournal {
         }
     }
 
-    /** Records that at least one member got. */
+    /** The number of records that at least one member received. */
     long distinct() {
         return distinct;
     }
@@ -72,12 +72,12 @@ final class GroupJournal {
         return repeatedOtherwise;
     }
 
-    /** How many members were sent anything. */
+    /** The number of members that received records. */
     int readers() {
         return members.cardinality();
     }
 
-    /** When the last partition went on: 0 while one has not. */
+    /** When the last partition resumed, or 0 if one has not resumed yet. */
     long allWentOnNs() {
         long last = 0;
         for (long each : firstSinceNs) {
@@ -89,7 +89,7 @@ final class GroupJournal {
         return last;
     }
 
-    /** The partitions without a record that was sent since the death. */
+    /** The number of partitions that have delivered no record produced after the kill. */
     int stillWaiting() {
         return (int) Arrays.stream(firstSinceNs).filter(each -> each == 0).count();
     }

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.common.GroupState;
 import org.jspecify.annotations.Nullable;
 
-/** The group as Kafka's admin client sees it. */
+/** Observes the group through Kafka's admin client. */
 final class GroupWatch implements AutoCloseable {
 
     private static final int FIRST_GATEWAY_ID = 1000;
@@ -53,7 +53,7 @@ final class GroupWatch implements AutoCloseable {
                 && known.groupState() == GroupState.STABLE;
     }
 
-    /** For people: how far the group is. */
+    /** A human-readable summary of the group's state. */
     String state() throws InterruptedException {
         ConsumerGroupDescription known = description();
         return known == null
@@ -61,7 +61,7 @@ final class GroupWatch implements AutoCloseable {
                 : known.members().size() + " members, " + known.groupState();
     }
 
-    /** The gateway that coordinates the group, counted from 0. */
+    /** The zero-based index of the gateway that coordinates the group. */
     int coordinator() throws InterruptedException {
         ConsumerGroupDescription known = description();
         if (known == null) {

@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The frames and records that all subscribers have received. Owned by the fleet's thread. */
+/**
+ * The frames and records that all subscribers have received. Owned by the subscriber loop's thread.
+ */
 final class Observation implements Subscriber.Listener {
 
     private static final int SURPRISES_MAX = 10;
@@ -22,7 +24,7 @@ final class Observation implements Subscriber.Listener {
     private boolean hasKilled;
     private int victim;
 
-    /** Numbers below {@code members} are the group's, the others read alone. */
+    /** Subscribers numbered below {@code members} belong to the group; the others have no group. */
     Observation(int members, int solos, int partitions, int gateways) {
         this.members = members;
         this.solos = new SoloJournal[solos];
@@ -60,7 +62,7 @@ final class Observation implements Subscriber.Listener {
     private void resumed(Subscriber subscriber) {
         int number = subscriber.number();
         boolean isElsewhere = hasKilled && subscriber.gateway() != victim;
-        // What the victim had sent before may still arrive.
+        // Records that the killed gateway had sent may still arrive.
         if (isElsewhere && wasThere[number] && resumedNs[number] == 0) {
             resumedNs[number] = System.nanoTime();
         }
@@ -79,7 +81,7 @@ final class Observation implements Subscriber.Listener {
         }
     }
 
-    /** From now on the recovery of the subscribers of that gateway is measured. */
+    /** Starts measuring the recovery of that gateway's subscribers. */
     void kills(int gateway, List<Subscriber> subscribers, long nextId) {
         hasKilled = true;
         victim = gateway;
@@ -89,7 +91,7 @@ final class Observation implements Subscriber.Listener {
         group.died(gateway, nextId);
     }
 
-    /** Whether each partition has one member that was told so, and none has two. */
+    /** Whether every partition is assigned to exactly one member. */
     boolean isSpread() {
         return Arrays.stream(owners).allMatch(count -> count == 1);
     }
@@ -103,7 +105,10 @@ final class Observation implements Subscriber.Listener {
         return group.allWentOnNs() != 0;
     }
 
-    /** When the last socket of its kind was open again or got its next record; 0 if one is not. */
+    /**
+     * When the last subscriber of that kind reconnected or received its next record; 0 if one has
+     * not yet.
+     */
     long lastResumedNs(boolean ofMembers) {
         long last = 0;
         for (int i = 0; i < wasThere.length; i++) {
@@ -117,7 +122,7 @@ final class Observation implements Subscriber.Listener {
         return last;
     }
 
-    /** How many were at the gateway that was killed. */
+    /** The number of subscribers that were connected to the killed gateway. */
     long wereThere(boolean asMembers) {
         return IntStream.range(0, wasThere.length)
                 .filter(i -> wasThere[i] && (i < members) == asMembers)

@@ -3,8 +3,8 @@ package io.taffrail.bench.subscribers;
 import java.util.Arrays;
 
 /**
- * What the producer was told: which record is at which offset. Partitions begin empty, so each
- * holds the offsets from 0 on without a gap. Any thread.
+ * The producer's acknowledgements: the record ID at each offset. Partitions start empty, so their
+ * offsets are contiguous from 0. Thread-safe.
  */
 final class Produced {
 
@@ -39,7 +39,7 @@ final class Produced {
         return count;
     }
 
-    /** All of it as it is now. */
+    /** A snapshot of all partitions. */
     synchronized Totals totals() {
         long[] ends = new long[ids.length];
         long[] digests = new long[ids.length];
@@ -56,8 +56,8 @@ final class Produced {
     }
 
     /**
-     * @param ends per partition the offset behind its last record
-     * @param digests per partition of all its records, in the order of the log
+     * @param ends the end offset of each partition
+     * @param digests the digest of each partition's records, in log order
      */
     record Totals(long[] ends, long[] digests) {}
 

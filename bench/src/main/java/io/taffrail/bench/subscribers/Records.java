@@ -12,7 +12,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
-/** Produces records with unique ids at a steady rate, to the partitions in turn, acks=all. */
+/**
+ * Produces records with unique IDs at a steady rate, round-robin over the partitions, with
+ * acks=all.
+ */
 final class Records implements AutoCloseable {
 
     private final String topic;
@@ -27,7 +30,7 @@ final class Records implements AutoCloseable {
     private volatile boolean isStopped;
 
     /**
-     * @param perSecond records in all
+     * @param perSecond the total record rate
      */
     Records(
             String bootstrap,
@@ -53,7 +56,7 @@ final class Records implements AutoCloseable {
         thread.start();
     }
 
-    /** The id of the record that is sent next. */
+    /** The ID of the next record to send. */
     long nextId() {
         return nextId.get();
     }
@@ -77,7 +80,7 @@ final class Records implements AutoCloseable {
         }
     }
 
-    /** Returns when all that was sent is acknowledged. */
+    /** Returns when all sent records are acknowledged. */
     void stop() throws InterruptedException {
         isStopped = true;
         thread.join();

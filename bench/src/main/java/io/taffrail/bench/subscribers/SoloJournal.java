@@ -3,9 +3,9 @@ package io.taffrail.bench.subscribers;
 import java.util.Arrays;
 
 /**
- * What one subscriber without a group got: per partition where it stands, and a digest of all that
- * came before. It is sent every record once and in order, also across a change of gateway, since
- * its token excludes what it has.
+ * Tracks the records that a subscriber without a group received: per partition, its position and a
+ * digest of all earlier records. It must receive every record once and in order, even after
+ * switching gateways, because its resume token excludes the records already received.
  */
 final class SoloJournal {
 
@@ -43,7 +43,7 @@ final class SoloJournal {
         return repeated;
     }
 
-    /** Whether it has all that was produced, record for record. */
+    /** Whether the subscriber received exactly the produced records. */
     boolean isComplete(Produced.Totals totals) {
         return missed == 0
                 && Arrays.equals(next, totals.ends())

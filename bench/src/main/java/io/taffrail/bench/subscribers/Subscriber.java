@@ -12,8 +12,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One well-behaved WebSocket client: it answers pings, keeps the token of the last frame, and goes
- * on at another gateway when its connection ends. Owned by the fleet's thread.
+ * A well-behaved WebSocket client: it responds to pings, keeps the last resume token, and
+ * reconnects to another gateway when its connection closes. Owned by the subscriber loop's thread.
  */
 final class Subscriber {
 
@@ -69,7 +69,7 @@ final class Subscriber {
         return gateway;
     }
 
-    /** Whether the gateway said that it cannot serve now, and not the connection ended. */
+    /** Whether the gateway sent an error, as opposed to the connection being lost. */
     boolean isRefused() {
         return isRefused;
     }
@@ -92,7 +92,7 @@ final class Subscriber {
         opening.register(selector, SelectionKey.OP_CONNECT, this);
     }
 
-    /** The connection is there: asks for the upgrade. */
+    /** Completes the connection and sends the upgrade request. */
     void connected(SelectionKey key) throws IOException {
         SocketChannel opening = (SocketChannel) key.channel();
         opening.finishConnect();
@@ -120,9 +120,8 @@ final class Subscriber {
     }
 
     /**
-     * Reads what is there.
-     *
-     * @return false when the connection is over
+     * Reads the available bytes.
+     * @return false if the connection has ended
      */
     boolean read(ByteBuffer buffer) throws IOException {
         SocketChannel reading = channel;
@@ -137,7 +136,7 @@ final class Subscriber {
         return !isEnding;
     }
 
-    /** Whether the head of the answer is complete; what follows it is left in the buffer. */
+    /** Returns whether the response headers are complete. Bytes after them remain in the buffer. */
     private boolean readHead(ByteBuffer buffer) throws IOException {
         while (buffer.hasRemaining()) {
             head.append((char) buffer.get());
@@ -221,7 +220,7 @@ final class Subscriber {
                 closing.close();
             }
         } catch (IOException e) {
-            // It is gone either way.
+            // The channel is closed either way.
         }
     }
 

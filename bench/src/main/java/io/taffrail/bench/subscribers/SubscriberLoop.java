@@ -50,7 +50,7 @@ final class SubscriberLoop implements AutoCloseable {
         this.random = new Random(seed);
     }
 
-    /** Before it starts: half of them on each of two gateways. */
+    /** Call before starting. Subscribers are distributed evenly over the gateways. */
     void add(Subscriber subscriber) {
         attempts.add(
                 new Attempt(System.nanoTime(), subscriber, subscribers.size() % gateways.size()));
@@ -61,7 +61,7 @@ final class SubscriberLoop implements AutoCloseable {
         thread.start();
     }
 
-    /** Looks at what belongs to the fleet's thread. */
+    /** Evaluates a query on the loop's thread, which owns the subscribers' state. */
     <T> T ask(Supplier<T> question) {
         var answer = new CompletableFuture<T>();
         broken.exceptionally(why -> {
@@ -73,17 +73,17 @@ final class SubscriberLoop implements AutoCloseable {
         return answer.join();
     }
 
-    /** On the fleet's thread. */
+    /** Call on the loop's thread. */
     List<Subscriber> subscribers() {
         return subscribers;
     }
 
-    /** On the fleet's thread. */
+    /** Call on the loop's thread. */
     int failedAttempts() {
         return failedAttempts;
     }
 
-    /** On the fleet's thread; null when every attempt succeeded. */
+    /** Null if every attempt succeeded. Call on the loop's thread. */
     @Nullable String lastFailure() {
         return lastFailure;
     }

@@ -4,7 +4,7 @@ import io.taffrail.bench.LoadOptions;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a trial against a cluster with two gateways; ends with 1 when something was wrong. */
+/** Runs a trial against a cluster with two gateways. Exits with status 1 if a check fails. */
 public final class SubscribersLoad {
 
     private SubscribersLoad() {}

@@ -12,8 +12,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * Subscribers join, records flow, one gateway is killed, its subscribers go on at the other one;
- * then the records of every subscriber are compared with the produced ones.
+ * A failover trial: subscribers connect, records are produced, one gateway is killed, and its
+ * subscribers resume at the other. Each subscriber's records are then compared with the produced
+ * records.
  */
 public final class Trial {
 
@@ -43,7 +44,7 @@ public final class Trial {
                         plan.members(), plan.solos(), plan.partitions(), plan.gateways().size());
     }
 
-    /** Runs it; what is wrong with the cluster stands in the result, not in an exception. */
+    /** Runs the trial. Failed checks are reported in the result, not thrown. */
     public static TrialResult run(TrialPlan plan)
             throws IOException, InterruptedException, ExecutionException {
         return new Trial(plan).run();

@@ -3,14 +3,13 @@ package io.taffrail.bench.subscribers;
 import java.util.List;
 
 /**
- * What a trial does.
- *
- * @param topic to be created
- * @param members subscribers of the one group
- * @param solos subscribers without a group
- * @param perSecond records that are produced, in all partitions together
- * @param seconds how long before the kill, and at least as long after it
- * @param killsCoordinator whether the gateway that coordinates the group dies, or the other one
+ * The parameters of a trial.
+ * @param topic the topic to create
+ * @param members the number of subscribers in the group
+ * @param solos the number of subscribers without a group
+ * @param perSecond the produce rate over all partitions
+ * @param seconds the run time before the kill, and the minimum run time after it
+ * @param killsCoordinator whether to kill the gateway that coordinates the group or the other one
  */
 public record TrialPlan(
         String bootstrap,

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came out of a trial.
- *
- * @param measures by name, in the order of the table
- * @param faults what must not be, each in a sentence; empty when all is well
+ * The result of a trial.
+ * @param measures the measurements by name, in table order
+ * @param faults one sentence per failed check; empty on success
  */
 public record TrialResult(Map<String, String> measures, List<String> faults) {
 
@@ -16,7 +15,7 @@ public record TrialResult(Map<String, String> measures, List<String> faults) {
         faults = List.copyOf(faults);
     }
 
-    /** As the rows of a table. */
+    /** Formats the measurements as table rows. */
     public String table() {
         var lines = new ArrayList<String>();
         measures.forEach((name, value) -> lines.add("| " + name + " | " + value + " |"));

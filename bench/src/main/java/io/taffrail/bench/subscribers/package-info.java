@@ -1,7 +1,7 @@
 /**
- * Many WebSocket subscribers, with and without a group, while a gateway is killed: what each of
- * them got is judged against what the producer was told. One selector thread owns every socket and
- * everything that is noted of it.
+ * Runs many WebSocket subscribers, with and without a group, while a gateway is killed, and
+ * verifies their records against the producer's acknowledgements. One selector thread owns all
+ * sockets and their recorded state.
  */
 @NullMarked
 package io.taffrail.bench.subscribers;

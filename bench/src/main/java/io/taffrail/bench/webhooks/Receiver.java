@@ -12,8 +12,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /**
- * An endpoint that takes about as little CPU time as wrk does. It accepts {@code POST /ok}, reports
- * their number to {@code GET}, and never responds to anything else.
+ * An endpoint that uses about as little CPU time as wrk. It accepts {@code POST /ok}, returns the
+ * number of accepted requests for {@code GET}, and never responds to anything else.
  */
 public final class Receiver {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A right history passes, and each planted violation is found and called by its name. */
+/** A correct history passes, and each planted violation is detected and named correctly. */
 class CheckerTest {
 
     private final History history = new History();
@@ -61,7 +61,7 @@ class CheckerTest {
     }
 
     @Test
-    void aRightHistoryIsClean() {
+    void aCorrectHistoryIsClean() {
         assertThat(judge().isClean()).as("%s", judge()).isTrue();
     }
 
@@ -73,7 +73,7 @@ class CheckerTest {
     }
 
     @Test
-    void aRecordThatWasAcknowledgedWithoutAnOffsetIsWhereTheLogHasIt() {
+    void aRecordAcknowledgedWithoutAnOffsetIsLocatedInTheLog() {
         append("a", 3, 0, -1);
         everybodySees(0, 3, "a:3");
 
@@ -81,14 +81,14 @@ class CheckerTest {
     }
 
     @Test
-    void aRecordThatWasAcknowledgedWithoutAnOffsetAndIsNotThereIsLost() {
+    void aRecordAcknowledgedWithoutAnOffsetThatIsNotInTheLogIsLost() {
         append("a", 3, 0, -1);
 
         assertOnly(Violation.LOST);
     }
 
     @Test
-    void aRecordThatWasAcknowledgedWithoutAnOffsetIsMissedByWhoeverDoesNotSeeIt() {
+    void aRecordAcknowledgedWithoutAnOffsetIsMissedByAReaderThatDoesNotSeeIt() {
         append("a", 3, 0, -1);
         sees(History.FINAL, 0, 3, "a:3");
 
@@ -96,7 +96,7 @@ class CheckerTest {
     }
 
     @Test
-    void anUnknownOutcomeMayBeThereOrNot() {
+    void aRecordWithAnUnknownOutcomeMayOrMayNotBeInTheLog() {
         operation("a", 3, 0, -1, Outcome.UNKNOWN, false);
         operation("a", 4, 0, -1, Outcome.UNKNOWN, false);
         everybodySees(0, 3, "a:3");
@@ -105,7 +105,7 @@ class CheckerTest {
     }
 
     @Test
-    void aRecordThatTheFinalReaderAloneSawIsUnseen() {
+    void aRecordThatOnlyTheFinalReaderSawIsUnseen() {
         append("a", 3, 0, 3);
         sees(History.FINAL, 0, 3, "a:3");
 
@@ -113,14 +113,14 @@ class CheckerTest {
     }
 
     @Test
-    void anIdempotentRecordThatIsThereTwiceIsADuplicate() {
+    void anIdempotentRecordThatIsStoredTwiceIsADuplicate() {
         everybodySees(0, 3, "a:2");
 
         assertOnly(Violation.DUPLICATED);
     }
 
     @Test
-    void aRecordWhoseAttemptWasNotAnsweredMayBeThereTwice() {
+    void aRecordWhoseAttemptGotNoResponseMayBeStoredTwice() {
         operation("rest", 0, 0, 4, Outcome.OK, true);
         everybodySees(0, 3, "rest:0");
         everybodySees(0, 4, "rest:0");
@@ -129,7 +129,7 @@ class CheckerTest {
     }
 
     @Test
-    void twoRecordsOfOneClientThatChangedPlacesAreReordered() {
+    void twoSwappedRecordsOfOneClientAreReordered() {
         append("a", 4, 0, 3);
         append("a", 3, 0, 4);
         everybodySees(0, 3, "a:4");
@@ -165,7 +165,7 @@ class CheckerTest {
     }
 
     @Test
-    void aReaderThatIsShownAnOffsetAgainWentBack() {
+    void aReaderThatReceivesAnOffsetAgainWentBack() {
         sees(KafkaReader.NAME, 0, 2, "a:2");
 
         assertOnly(Violation.WENT_BACK);
@@ -198,7 +198,7 @@ class CheckerTest {
     }
 
     @Test
-    void aClientThatFallsSilentHasAGapUntilTheEnd() {
+    void aClientThatStopsHasAGapUntilTheEnd() {
         List<Operation> operations = List.of(ok("a", 0, 10), ok("a", 0, 20));
 
         assertThat(Gaps.ofWriters(operations, 0, ms(500)))

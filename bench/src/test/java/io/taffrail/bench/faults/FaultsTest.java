@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 class FaultsTest {
 
     @Test
-    void eachFaultHasANameOfItsOwn() {
+    void eachFaultHasAUniqueName() {
         assertThat(Faults.all()).extracting(Fault::name).doesNotHaveDuplicates();
     }
 
     @Test
-    void aNetworkIsNeededByCutsOnly() {
+    void onlyNetworkPartitionsNeedANetwork() {
         assertThat(Fault.named("network"))
                 .extracting(Fault::name)
                 .contains("cut", "minority", "flapping", "loss")
@@ -23,7 +23,7 @@ class FaultsTest {
     }
 
     @Test
-    void anyFaultCanBeDoneWhileReplicasMove() {
+    void anyFaultCanBeInjectedWhileReplicasMove() {
         assertThat(Fault.named("cut+moves"))
                 .singleElement()
                 .satisfies(fault -> {
@@ -36,7 +36,7 @@ class FaultsTest {
     }
 
     @Test
-    void aRowCountsRoundsAndTellsTheirMedianAndWorstGap() {
+    void aRowCountsRoundsAndReportsTheirMedianAndWorstGap() {
         var load =
                 new Load(
                         50,
@@ -54,7 +54,7 @@ class FaultsTest {
     }
 
     @Test
-    void aFlippedBitIsInWhatWasWrittenAndNotInTheZerosBehindIt() {
+    void aFlippedBitIsInTheWrittenDataAndNotInTheTrailingZeros() {
         assertThat(BitFlips.writtenBytes(new byte[] {0, 3, 0, 0})).isEqualTo(2);
         assertThat(BitFlips.writtenBytes(new byte[] {0, 0})).isEqualTo(1);
     }

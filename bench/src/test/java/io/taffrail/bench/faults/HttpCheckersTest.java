@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The checkers of keyed writes, transactions and table updates find what is planted. */
+/** The checkers of keyed writes, transactions and table updates detect planted violations. */
 class HttpCheckersTest {
 
     private final History history = new History();

@@ -6,7 +6,7 @@ import io.taffrail.bench.faults.Operation.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Repetitions are dealt out to loads, and what happened is told by the round it happened in. */
+/** Repetitions are distributed over loads, and findings are reported by round. */
 class RoundTest {
 
     private static final List<Round> ROUNDS = List.of(round(1, 100, 200), round(2, 200, 300));
@@ -24,7 +24,7 @@ class RoundTest {
     }
 
     @Test
-    void aFindingBelongsToTheRoundThatItsTimeIsIn() {
+    void aFindingBelongsToTheRoundThatContainsItsTime() {
         assertThat(Round.at(ROUNDS, ms(199))).contains(ROUNDS.getFirst());
         assertThat(Round.at(ROUNDS, ms(200))).contains(ROUNDS.getLast());
         assertThat(Round.at(ROUNDS, ms(99))).isEmpty();
@@ -64,7 +64,7 @@ class RoundTest {
     }
 
     @Test
-    void whatTheRereadingReaderIsShownIsNoGap() {
+    void rereadRecordsDoNotCountAsAGap() {
         var history = new History();
         history.add(new ReadRecord(History.FINAL, 0, 0, "a:0", ms(150)));
 

@@ -47,7 +47,7 @@ class FrameCounterTest {
     }
 
     @Test
-    void framesMayBeCutAnywhere() {
+    void framesMayBeSplitAnywhere() {
         ByteBuffer stream = ByteBuffer.allocate(300_000);
         for (int length : new int[] {1, 125, 126, 65_535, 65_536, 90_000}) {
             stream.put(frame(TEXT, "^" + "x".repeat(length - 1)));

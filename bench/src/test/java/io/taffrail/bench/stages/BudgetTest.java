@@ -14,7 +14,7 @@ class BudgetTest {
                     new Stage("append", "Log.append", true));
 
     @Test
-    void eachStageLastsFromTheEndOfTheOneBefore() {
+    void eachStageStartsAtTheEndOfThePreviousOne() {
         List<Call> calls =
                 List.of(
                         new Call(Stage.FIRST, 100, 120),

@@ -20,7 +20,7 @@ class FrameAssemblerTest {
     private final List<String> frames = new ArrayList<>();
 
     @Test
-    void framesOfEachLengthComeWholeHoweverTheyAreCut() {
+    void framesOfEachLengthAreReassembledHoweverTheyAreSplit() {
         String middle = "m".repeat(1_000);
         String large = "l".repeat(70_000);
         ByteBuffer all = ByteBuffer.allocate(80_000);

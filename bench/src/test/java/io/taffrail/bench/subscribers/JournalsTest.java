@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A judge that finds nothing must have looked: each kind of loss and repetition is planted. */
+/** Plants each type of loss and duplicate, to prove that the verification detects it. */
 class JournalsTest {
 
     private final Produced produced = new Produced(1);
@@ -18,7 +18,7 @@ class JournalsTest {
     }
 
     @Test
-    void whoHasEveryRecordInOrderIsComplete() {
+    void aSubscriberWithEveryRecordInOrderIsComplete() {
         solo.received(0, 0, 100);
         solo.received(0, 1, 101);
         assertThat(solo.isComplete(produced.totals())).isFalse();
@@ -29,7 +29,7 @@ class JournalsTest {
     }
 
     @Test
-    void aGapARepetitionAndAnotherRecordAreSeen() {
+    void aGapADuplicateAndAWrongRecordAreDetected() {
         solo.received(0, 0, 100);
         solo.received(0, 0, 100);
         solo.received(0, 2, 102);
@@ -46,7 +46,7 @@ class JournalsTest {
     }
 
     @Test
-    void aRepetitionInTheGroupCountsByWhetherItsFirstReaderDied() {
+    void aDuplicateInTheGroupIsClassifiedByWhetherItsFirstGatewayDied() {
         group.received(1, 0, 0, 0, 100, 1);
         group.received(2, 1, 0, 1, 101, 1);
         group.died(0, 102);

@@ -13,7 +13,7 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.records.BatchHeader;
@@ -31,13 +31,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * AppendIf 0, our own: appends a record if its key has no newer one than the sender knows, or a
- * batch if the log has nothing newer at all. Only the leader can decide that, since others write
- * meanwhile: it looks at its turn, when all that was appended before is in the log.
+ * Handles AppendIf v0, a Taffrail extension. It appends a record if the log has no record with that
+ * key newer than the sender knows, or a batch if the log has no newer records at all. Other
+ * producers write concurrently, so only the leader can decide: it checks the condition when all
+ * earlier appends are in the log.
  */
 public final class AppendIfHandler implements ApiHandler {
 
-    /** What the partition's loop reads for one append. */
+    /** The maximum number of bytes that the partition's loop reads for one append. */
     private static final int SEARCHED_BYTES_MAX = 1 << 20;
 
     private final Partitions partitions;
@@ -99,22 +100,22 @@ public final class AppendIfHandler implements ApiHandler {
             Partition partition, AppendCondition condition, ByteBuffer batch) {
         if (isOfAnotherTopic(partition, condition)) {
             return new Rejected(
-                    Rejection.UNKNOWN_TOPIC_ID,
+                    ErrorCode.UNKNOWN_TOPIC_ID,
                     "partition %s does not belong to the topic with id %s"
                             .formatted(partition.id(), condition.topicId()));
         }
         if (batch.remaining() < BatchHeader.SIZE_BYTES) {
             return new Rejected(
-                    Rejection.INVALID_RECORD, "no record was sent for partition " + partition.id());
+                    ErrorCode.INVALID_RECORD, "no record was sent for partition " + partition.id());
         }
         if (CoordinatedTopics.contains(partition.id().topic())) {
             return new Rejected(
-                    Rejection.INVALID_TOPIC_EXCEPTION,
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "only the coordinator can write to " + partition.id());
         }
         return new BatchHeader().wrap(batch, 0).isTransactional()
                 ? new Rejected(
-                        Rejection.INVALID_TXN_STATE,
+                        ErrorCode.INVALID_TXN_STATE,
                         "no transaction is open for " + partition.id() + ": begin one first")
                 : null;
     }
@@ -123,14 +124,17 @@ public final class AppendIfHandler implements ApiHandler {
         return condition.topicId() != null && !condition.topicId().equals(partition.id().topicId());
     }
 
-    /** Answers where the record must not be appended. On the partition's loop. */
+    /**
+     * Checks the condition, and sends the response if the record must not be appended. Runs on the
+     * partition's loop.
+     */
     private static boolean isUnchanged(
             Consumer<AppendIfResponse> respond,
             PartitionLog log,
             AppendCondition condition,
             ByteBuffer batch) {
         if (condition.isRepeated() && hasAlready(log, batch)) {
-            // The log takes it for a duplicate and tells where it is.
+            // The log detects the duplicate and returns its offset.
             return true;
         }
         try {
@@ -143,13 +147,15 @@ public final class AppendIfHandler implements ApiHandler {
             respond.accept(
                     refusal(
                             new Rejected(
-                                    Rejection.KAFKA_STORAGE_ERROR,
+                                    ErrorCode.KAFKA_STORAGE_ERROR,
                                     "the end of the log cannot be read: " + e.getMessage())));
             return false;
         }
     }
 
-    /** A sender has one batch of a producer under way, so that the last one tells. */
+    /**
+     * A sender has at most one batch in flight per producer, so checking the last batch is enough.
+     */
     private static boolean hasAlready(PartitionLog log, ByteBuffer batch) {
         var header = new BatchHeader().wrap(batch, batch.position());
         return log.activeProducers().stream()
@@ -170,7 +176,7 @@ public final class AppendIfHandler implements ApiHandler {
         if (newest != KeySearch.NONE && newest != condition.lastOffset()) {
             return new AppendOutcome.Changed(newest);
         }
-        // The log may have lost what the sender has seen.
+        // The log may have lost records that the sender has seen.
         boolean isSearched = found.nextOffset() == log.endOffset();
         return isSearched ? null : new AppendOutcome.LookAgain();
     }

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * BrokerCompaction 0, our own: how far logs are compacted, and what the compactor does. Reads what
- * is published, and opens no log.
+ * Handles BrokerCompaction v0, a Taffrail extension that reports compaction progress and compactor
+ * activity. Reads only published state and opens no log.
  */
 final class BrokerCompactionHandler implements ApiHandler {
 
@@ -32,8 +32,8 @@ final class BrokerCompactionHandler implements ApiHandler {
     private final Supplier<@Nullable CompactorActivity> activity;
 
     /**
-     * @param standings how far a partition's log is compacted; null for one that is not
-     * @param activity null for a broker that compacts nothing
+     * @param standings a partition's compaction status; null if its log is not compacted
+     * @param activity null if the broker has no compactor
      */
     BrokerCompactionHandler(
             Partitions partitions,

@@ -30,9 +30,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * BrokerCounters 0, our own: what gateways show of a broker. Reads counters and published views,
- * and opens no log. Topics are told only when something of them has changed since the stamp that
- * the request knows, so that many idle ones cost a sum and no bytes.
+ * Handles BrokerCounters v0, a Taffrail extension that provides the broker statistics that gateways
+ * display. Reads counters and published views, and opens no log. Topics are included only if
+ * something has changed since the stamp in the request, so many idle topics cost only a checksum
+ * and no response bytes.
  */
 final class BrokerCountersHandler implements ApiHandler {
 
@@ -47,7 +48,7 @@ final class BrokerCountersHandler implements ApiHandler {
     private record Disks(CompletableFuture<List<Directory>> directories, long askedNs) {}
 
     /**
-     * @param directories how they are used
+     * @param directories supplies the usage of the log directories
      */
     BrokerCountersHandler(
             Partitions partitions,
@@ -73,7 +74,7 @@ final class BrokerCountersHandler implements ApiHandler {
                 .thenAccept(counters -> exchange.respond(new BrokerCountersResponse(counters)));
     }
 
-    /** Disks fill slowly, and a question for all logs of a directory makes a list of them. */
+    /** Cached, because disk usage changes slowly and each query lists all logs of a directory. */
     private CompletableFuture<List<Directory>> disks() {
         Disks known = disks;
         long nowNs = clock.nanoTime();
@@ -109,7 +110,8 @@ final class BrokerCountersHandler implements ApiHandler {
         long records = sum.recordsIn();
         long bytesIn = sum.bytesIn();
         long bytesOut = sum.bytesOut();
-        // Counters only rise, but sizes fall and topics go: a sum alone could come back.
+        // Counters only increase, but sizes shrink and topics are deleted, so a plain sum could
+        // repeat.
         long stamp = 17;
         for (Partition partition : partitions.all()) {
             stamp += 31 * sizeOfLed(partition) + 7L * partition.id().hashCode();

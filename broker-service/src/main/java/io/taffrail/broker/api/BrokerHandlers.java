@@ -38,15 +38,15 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The table of what a broker answers. */
+/** Creates the handlers of all APIs that a broker serves. */
 public final class BrokerHandlers {
 
     private BrokerHandlers() {}
 
     /**
-     * @param access the rules that hold on this node
-     * @param compactor what it has done; null before it is there
-     * @param transactions asks the coordinators of transactions
+     * @param access the access rules in effect on this node
+     * @param compactor supplies the compactor's statistics, or null before it exists
+     * @param transactions the client for the transaction coordinators
      */
     public static List<ApiHandler> all(
             int nodeId,

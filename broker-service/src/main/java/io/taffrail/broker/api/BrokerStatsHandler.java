@@ -14,7 +14,8 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * BrokerStats 0, a private API: the JVM, the request times and the size of each log. Opens no log.
+ * Handles BrokerStats v0, a Taffrail extension: JVM statistics, request times and log sizes. Opens
+ * no log.
  */
 final class BrokerStatsHandler implements ApiHandler {
 

@@ -3,7 +3,7 @@ package io.taffrail.broker.api;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.partition.RecordsDeleted;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -26,9 +26,9 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTo
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * DeleteRecords 0–2 (KIP-107): moves the start of logs forward, and responds when the in-sync
- * replicas have it on disk. Coordinators read their topics from the start, so clients cannot
- * shorten those.
+ * DeleteRecords 0–2 (KIP-107): advances log start offsets, and responds when the in-sync replicas
+ * have them on disk. Coordinators read their topics from the start, so clients cannot delete
+ * records from those.
  */
 final class DeleteRecordsHandler implements ApiHandler {
 
@@ -74,7 +74,10 @@ final class DeleteRecordsHandler implements ApiHandler {
                 .whenComplete((done, failure) -> exchange.respond(response));
     }
 
-    /** Kafka's keyed collections take quadratic time or worse to grow, and grow early. */
+    /**
+     * Presizes Kafka's keyed collections, which resize early and take at least quadratic time to do
+     * so.
+     */
     private static int capacity(List<?> listed) {
         return listed.size() + 2;
     }
@@ -91,7 +94,7 @@ final class DeleteRecordsHandler implements ApiHandler {
         }
         TopicImage image = images.get().topic(topic);
         if (StateTopics.contains(topic) || (image != null && image.internal())) {
-            answer.setErrorCode(ErrorTable.code(Rejection.INVALID_TOPIC_EXCEPTION));
+            answer.setErrorCode(ErrorTable.code(ErrorCode.INVALID_TOPIC_EXCEPTION));
             return CompletableFuture.completedFuture(null);
         }
         return partition

@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * DescribeProducers 0 (KIP-664): the producers that a leader's log knows, and where the
- * transactions begin that they have open.
+ * DescribeProducers 0 (KIP-664): the active producers in a leader's log, and the start offsets of
+ * their open transactions.
  */
 final class DescribeProducersHandler implements ApiHandler {
 

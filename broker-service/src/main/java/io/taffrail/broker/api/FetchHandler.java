@@ -26,9 +26,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Fetch 4–18 (KIP-74 byte bounds, KIP-227 sessions, KIP-320 epochs, KIP-392 reads at followers,
- * KIP-516 topic ids). Finds out what is asked for; {@link Fetching} then answers, at once or when
- * there is enough.
+ * Fetch 4–18 (KIP-74 size limits, KIP-227 sessions, KIP-320 epochs, KIP-392 follower fetching,
+ * KIP-516 topic IDs). Resolves the requested partitions; {@link Fetching} then responds,
+ * immediately or when enough data is available.
  */
 final class FetchHandler implements ApiHandler {
 
@@ -72,11 +72,11 @@ final class FetchHandler implements ApiHandler {
         boolean isFollower =
                 reader.isReplica() && exchange.access().allowsOnCluster(Operation.CLUSTER_ACTION);
         if (isFollower) {
-            // Here and not where it is read: what has not changed in a session is not looked at.
+            // Recorded here because unchanged partitions of a session are not read.
             partitions.fetchedBy(reader.replicaId());
         }
         if (request.topics().isEmpty() && request.sessionId() == FetchSessions.NO_SESSION) {
-            // A gateway wants to add partitions to the fetch that waits on this connection.
+            // A gateway wants to add partitions to the fetch that is pending on this connection.
             exchange.interruptEarlier();
         }
         boolean byId = exchange.version() >= TOPIC_IDS_FROM;

@@ -15,28 +15,30 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client reads, remembered so that it need not say it again (KIP-227), and at which of it
- * there is something to look: a follower of ten thousand partitions asks ten times in a second, and
- * nearly all of them are as they were. A partition is looked at when the client has asked again,
- * when it has grown, and as long as the last look found anything.
+ * A fetch session (KIP-227): the partitions that a client reads, and which of them need to be
+ * checked. A follower of ten thousand partitions fetches ten times per second, and almost none of
+ * them has changed. A partition is checked when the client updates its position, when it has grown,
+ * and for as long as the previous check found something.
  *
- * <p>Used by one request at a time, under its own lock: a client may come back on another
- * connection before the broker has noticed that the first one is gone. Partitions report growth on
- * their own threads, without the lock.
+ * <p>Used by one request at a time, under the session's lock: a client may reconnect before the
+ * broker has noticed that its first connection is gone. Partitions report growth on their own
+ * threads, without the lock.
  */
 final class FetchSession {
 
     /**
-     * A partition by the id that the client uses, or else by the name, which is empty otherwise.
+     * Identifies a partition by topic ID if the client uses IDs (the name is then empty), otherwise
+     * by name.
      */
     record Key(String topic, @Nullable UUID topicId, int partition) {}
 
-    /** What the client asked for, and what it was told last. */
+    /** The client's fetch position, and the offsets last sent to it. */
     final class Position {
         final Key key;
         FetchPartition asked;
 
-        // Whether the partition has learned that a follower is here; an error may come before.
+        // Whether the follower's position has been reported to the partition; an error can delay
+        // this.
         boolean isCounted;
 
         private volatile @Nullable Partition watched;
@@ -51,7 +53,7 @@ final class FetchSession {
             this.asked = asked;
         }
 
-        /** Sees to it that growth is reported. To be called before the look. */
+        /** Subscribes to the partition's growth. Call before reading. */
         void watch(Partition partition, boolean isReplica) {
             if (isClosed) {
                 return;
@@ -70,7 +72,7 @@ final class FetchSession {
             return partition != null && partition.pendingReplicaFetches().doHaveReaders();
         }
 
-        /** Whether the client does not know this yet. */
+        /** Whether the data contains anything that the client has not been sent. */
         boolean isNews(PartitionData data) {
             return data.errorCode() != Errors.NONE.code()
                     || data.records().sizeInBytes() > 0
@@ -80,15 +82,14 @@ final class FetchSession {
                     || data.logStartOffset() != toldLogStartOffset;
         }
 
-        /** The client is taken to know it from now on. */
+        /** Records that the data has been sent to the client. */
         void tell(PartitionData data) {
-            // An error is told again until the client has dealt with it.
+            // An error is repeated until the client has handled it.
             boolean isError = data.errorCode() != Errors.NONE.code();
             toldHighWatermark = isError ? -1 : data.highWatermark();
             toldLogStartOffset = data.logStartOffset();
             if (data.records().sizeInBytes() > 0 && toLookAt.remove(key) != null) {
-                // A partition that was served goes to the end, so that every partition gets its
-                // turn.
+                // Move a served partition to the end, so that every partition gets its turn.
                 toLookAt.put(key, this);
             }
         }
@@ -99,7 +100,7 @@ final class FetchSession {
         }
     }
 
-    /** A position with its map entries and watches. */
+    /** The heap size of a position with its map entries and watches. */
     private static final int POSITION_BYTES = 512;
 
     private final int id;
@@ -137,7 +138,7 @@ final class FetchSession {
     }
 
     void advance(long nowMs) {
-        // After the largest number comes 1: 0 would begin a new session.
+        // Wraps around to 1, because 0 would start a new session.
         nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
         usedMs = nowMs;
     }
@@ -161,8 +162,8 @@ final class FetchSession {
     }
 
     /**
-     * Looks at all of it again when its client has other rights than before: what he may read no
-     * more need not grow for him to be told.
+     * Rechecks all partitions when the client's permissions have changed, so that it gets an error
+     * for a partition that it may no longer read even if that partition is idle.
      */
     void readWith(Access access) {
         if (rights != null && rights != access) {
@@ -183,13 +184,13 @@ final class FetchSession {
         return positions;
     }
 
-    /** All that may have something, those longest unserved first. */
+    /** The partitions that may have data, least recently served first. */
     List<Position> toLookAt() {
         takeGrown();
         return List.copyOf(toLookAt.values());
     }
 
-    /** What has grown since this was asked last. It is to be looked at. */
+    /** Returns the partitions that have grown since the last call, and marks them for checking. */
     List<Position> takeGrown() {
         List<Position> taken = new ArrayList<>();
         for (Position each = grown.poll(); each != null; each = grown.poll()) {
@@ -201,19 +202,19 @@ final class FetchSession {
         return taken;
     }
 
-    /** A look has found what the client knows: nothing to look for until it grows. */
+    /** Stops checking a partition that has nothing new, until it grows. */
     void rest(Position position) {
         toLookAt.remove(position.key);
     }
 
     /**
-     * @param woken called when there is something for the request that waits, on any thread
+     * @param woken called on any thread when there is data for the pending request
      */
     void wakeWhenGrown(Runnable woken) {
         waiter.set(woken);
     }
 
-    /** That request waits no longer; another one may. */
+    /** Unregisters that request's callback, unless another request has replaced it. */
     void wakeNoMore(Runnable woken) {
         waiter.compareAndSet(woken, null);
     }
@@ -226,7 +227,7 @@ final class FetchSession {
         }
     }
 
-    /** No request will use it again. */
+    /** Releases the watches; no request uses the session afterwards. */
     void close() {
         isClosed = true;
         positions.values().forEach(Position::leave);

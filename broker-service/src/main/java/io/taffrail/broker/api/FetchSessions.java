@@ -16,8 +16,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fetch sessions of a broker, limited in number and memory. Idle sessions expire. A consumer
- * that finds no room is served without a session. Followers come first.
+ * A broker's fetch sessions, limited in number and memory. Idle sessions expire. A consumer is
+ * served without a session if there is no room. Followers have priority.
  */
 final class FetchSessions {
 
@@ -33,7 +33,7 @@ final class FetchSessions {
     private final Clock clock;
     private final RandomGenerator random;
 
-    /** The least recently used first. */
+    /** Least recently used first. */
     private final LinkedHashMap<Integer, FetchSession> sessions =
             new LinkedHashMap<>(16, 0.75f, true);
 
@@ -41,10 +41,9 @@ final class FetchSessions {
     private boolean isExpiryScheduled;
 
     /**
-     * What a request is served from: an error, a session, or neither for a full fetch without a
+     * The result of a session lookup: an error, a session, or neither for a full fetch without a
      * session.
-     *
-     * @param incremental only changes are returned
+     * @param incremental whether only changes are returned
      */
     record Lookup(Errors error, @Nullable FetchSession session, boolean incremental) {}
 
@@ -123,7 +122,7 @@ final class FetchSessions {
         return session;
     }
 
-    /** A follower displaces consumers' sessions. */
+    /** Only a follower can evict sessions, and only those of consumers. */
     private boolean makeRoom(int count, long bytes, boolean isFollower) {
         while (sessions.size() + count > sessionsMax || memory.freeBytes() < bytes) {
             Optional<FetchSession> evicted =
@@ -143,9 +142,8 @@ final class FetchSessions {
     }
 
     /**
-     * Expires the present sessions even if no more requests arrive.
-     *
-     * @param timer runs a task after that many milliseconds
+     * Expires the current sessions even if no more requests arrive.
+     * @param timer runs a task after the given number of milliseconds
      */
     synchronized void scheduleExpiry(ObjLongConsumer<Runnable> timer) {
         if (isExpiryScheduled || sessions.isEmpty()) {

@@ -31,18 +31,22 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fetch on its way: reads what is there, waits for more when that is too little, and answers.
- * Belongs to the connection's event loop; only {@link #wake} is called by others.
+ * A fetch request in progress: reads the available data, waits for more if there is too little, and
+ * responds. Confined to the connection's event loop; only {@link #wake} is called from other
+ * threads.
  */
 final class Fetching {
 
-    /** As Kafka's fetch.max.bytes for brokers: an answer is not larger, whatever a client asks. */
+    /**
+     * The maximum response size regardless of the request, like Kafka's broker setting
+     * fetch.max.bytes.
+     */
     private static final int RESPONSE_BYTES_MAX = 55 * 1024 * 1024;
 
     private static final int WAIT_MS_MAX = 60_000;
     private static final int CURRENT_LEADER_FROM = 12;
 
-    /** How many partitions return records while slow clients hold all memory for responses. */
+    /** The number of partitions that return records while slow clients hold all response memory. */
     private static final int SHORT_RESPONSE_PARTITIONS = 8;
 
     private final Exchange exchange;
@@ -92,7 +96,7 @@ final class Fetching {
     }
 
     void begin() {
-        // First, so that whatever comes after the look wakes this request.
+        // Register first, so that any append after the read wakes this request.
         session.wakeWhenGrown(wake);
         Outcome outcome;
         boolean isEmpty;
@@ -110,7 +114,9 @@ final class Fetching {
         lookAgainWhenAllowed(outcome);
     }
 
-    /** Nothing grows when a throttle lets more through, so no append would wake this request. */
+    /**
+     * Schedules a retry, because no append wakes this request when the throttle has quota again.
+     */
     private void lookAgainWhenAllowed(Outcome outcome) {
         if (outcome.isHeldBack) {
             schedule(this::onAllowed, throttle.waitMsAsLeader());
@@ -138,7 +144,7 @@ final class Fetching {
         }
     }
 
-    /** What a look has found. */
+    /** The result of reading the partitions once. */
     private static final class Outcome {
         final Map<Position, PartitionData> data = new LinkedHashMap<>();
         int bytes;
@@ -147,17 +153,18 @@ final class Fetching {
         boolean isPartRefused;
     }
 
-    /** With the session's lock. */
+    /** Call with the session's lock held. */
     private Outcome look(List<Position> at) {
         var outcome = new Outcome();
         Access access = exchange.access();
-        // At each look: another connection of the client may have used the quota meanwhile.
+        // Check on every read: another connection of the client may have used the quota in the
+        // meantime.
         int quotaBytes = exchange.quota().fetchBytesLeft();
         int left = Math.min(Math.min(request.maxBytes(), quotaBytes), RESPONSE_BYTES_MAX);
         int partitionsLeft = exchange.isShortOfMemory() ? SHORT_RESPONSE_PARTITIONS : at.size();
         long availableBytes = 0;
         for (Position position : at) {
-            // Without it a batch larger than the bounds could never be read.
+            // Without minOneBatch, a batch larger than the limits could never be read.
             Partition found = find(position.key);
             boolean isAllowed = isAllowed(access, position.key, found);
             outcome.isPartRefused |= !isAllowed;
@@ -184,7 +191,8 @@ final class Fetching {
                             (agreed, view) -> count(position, agreed, view));
             int bytes = data.records().sizeInBytes();
             left = bytes > 0 && --partitionsLeft == 0 ? 0 : left - bytes;
-            // As in Kafka, fetch.min.bytes is compared with what there is, not with what fits.
+            // As in Kafka, fetch.min.bytes is compared with the available bytes, not with those
+            // that fit.
             long available = isHeldBack ? 0 : partitionRead.availableBytes();
             availableBytes +=
                     available == LogSlice.MORE_SEGMENTS
@@ -198,8 +206,8 @@ final class Fetching {
                             || lacksStart(position, data)
                             || isForItsReaders(partition, position, data);
             outcome.data.put(position, data);
-            // A partition whose log is being opened knows nothing yet, and one that found no room
-            // in the answer may have something all the same.
+            // A partition may still have data if its log is being opened or the response had no
+            // room for it.
             boolean isKnown = partition != null && data.highWatermark() >= 0 && minOneBatch;
             if (isKnown && !isNews(position, data)) {
                 session.rest(position);
@@ -209,7 +217,10 @@ final class Fetching {
         return outcome;
     }
 
-    /** A follower is sent the log start offset until it reports it: it may drop a response. */
+    /**
+     * The log start offset is resent until the follower reports it, because the follower may drop a
+     * response.
+     */
     private boolean isNews(Position position, PartitionData data) {
         return position.isNews(data) || lacksStart(position, data);
     }
@@ -219,7 +230,7 @@ final class Fetching {
                 && reader.replicaRead(position.asked).lacksStart(data.logStartOffset());
     }
 
-    /** Asked at each look, since rights are withdrawn while a fetch waits. */
+    /** Checked on every read, because permissions can be revoked while a fetch waits. */
     private boolean isAllowed(Access access, Key key, @Nullable Partition partition) {
         if (access.isUnlimited()) {
             return true;
@@ -231,11 +242,11 @@ final class Fetching {
                 partition != null
                         ? partition.id().topic()
                         : key.topicId() == null ? key.topic() : partitions.topicName(key.topicId());
-        // An id that stands for no topic is for the answer to say.
+        // An unknown topic ID is reported as such in the response.
         return topic == null || access.allows(Operation.READ, ResourceKind.TOPIC, topic);
     }
 
-    /** A replica that is still being copied, and not at full speed. */
+    /** Whether the replica is still catching up and subject to the replication throttle. */
     private boolean isThrottled(Position position, @Nullable Partition partition) {
         if (partition == null || !reader.isReplica()) {
             return false;
@@ -250,7 +261,7 @@ final class Fetching {
                         view.highWatermark());
     }
 
-    /** Readers of this follower see no more than the high watermark that it knows. */
+    /** Consumers of this follower can read only up to the high watermark that it knows. */
     private boolean isForItsReaders(
             @Nullable Partition partition, Position position, PartitionData data) {
         return reader.isReplica()
@@ -259,7 +270,7 @@ final class Fetching {
                 && position.isNews(data);
     }
 
-    /** A follower has what is before its position; that counts once. */
+    /** Reports, once per position, that the follower has all records before it. */
     private void count(Position position, Partition partition, PartitionView view) {
         if (!position.isCounted) {
             position.isCounted = true;
@@ -279,15 +290,15 @@ final class Fetching {
                 : ErrorTable.error(partitions.absence(key.topicId(), key.partition()));
     }
 
-    /** A partition has grown or changed its role. Any thread. */
+    /** Called when a partition has grown or changed its role. Thread-safe. */
     private void wake() {
         if (isWoken.compareAndSet(false, true)) {
             try {
                 exchange.executor().execute(() -> exchange.attempt(this::onWoken));
             } catch (RejectedExecutionException closed) {
-                // The listener has closed before the partitions do, and no client waits any more.
-                // On
-                // the partition's loop this would count as a bug and end the process uncleanly.
+                // The listener closes before the partitions do, so no client is waiting. On the
+                // partition's loop, this exception would count as a bug and shut the process down
+                // uncleanly.
             }
         }
     }
@@ -303,7 +314,7 @@ final class Fetching {
             if (!ofGrown.mustAnswer && ofGrown.bytes == 0) {
                 return;
             }
-            // It may be enough together with what is elsewhere.
+            // Together with the other partitions, there may be enough data.
             outcome = look(session.toLookAt());
         }
         if (outcome.mustAnswer) {

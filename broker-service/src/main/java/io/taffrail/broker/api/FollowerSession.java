@@ -13,10 +13,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's side of a fetch session (KIP-227): says to the leader what differs from the request
- * before, and everything when there was none that counts. Kafka's own goes through all partitions
- * for each request; this one through those that changed, since a round may be one of thousands of
- * partitions in which one has a record.
+ * The follower's side of a fetch session (KIP-227). Sends the leader the changes since the previous
+ * request, or all partitions if there is no valid session. Kafka's implementation iterates over all
+ * partitions for each request; this one only over the changed ones, because often just one of
+ * thousands of partitions has a new record.
  *
  * <p>Used by one request at a time.
  */
@@ -32,13 +32,13 @@ final class FollowerSession {
 
     private record WireKey(Uuid topicId, int partition) {}
 
-    /** Whatever the leader knew, it does not know for certain: the next request says everything. */
+    /** Makes the next request a full fetch, because the leader's session state is uncertain. */
     void startOver() {
-        // With its number, so that the leader can drop it.
+        // Keep the session ID, so that the leader can drop the old session.
         epoch = FIRST_EPOCH;
     }
 
-    /** Writes into the request what the leader is to know. */
+    /** Adds the session and the partitions that the leader needs to the request. */
     void fill(FetchRequestData request, Round round, int partitionBytesMax) {
         request.setSessionId(id).setSessionEpoch(epoch);
         if (epoch == FIRST_EPOCH) {
@@ -91,8 +91,8 @@ final class FollowerSession {
     }
 
     /**
-     * @return whether the answer holds; otherwise the session is over, and the next request begins
-     *     another one
+     * @return whether the response is valid; if not, the session has ended and the next request
+     * starts a new one
      */
     boolean accept(FetchResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
@@ -104,7 +104,7 @@ final class FollowerSession {
         }
         id = response.sessionId();
         if (id == NONE) {
-            // The leader has no place for a session, or has just closed this one.
+            // The leader has no room for a session, or has just closed this one.
             startOver();
         } else {
             epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
@@ -112,7 +112,7 @@ final class FollowerSession {
         return true;
     }
 
-    /** The partition that an answer is about, or null when it was not asked for. */
+    /** The partition that a response refers to, or null if it was not requested. */
     @Nullable PartitionId asked(Uuid topicId, int partition) {
         return byWire.get(new WireKey(topicId, partition));
     }

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place among the waiting fetches of a partition, kept from one request of a session to the next:
- * it is taken again only after it was used. Any thread may use it up; one request at a time takes
- * it.
+ * A registration in a partition's pending fetches that persists across the requests of a session
+ * and is renewed only after it has fired. It can fire on any thread; one request at a time
+ * registers it.
  */
 final class GrowthWatch {
 
@@ -16,13 +16,13 @@ final class GrowthWatch {
     private final AtomicReference<@Nullable PendingFetches> at = new AtomicReference<>();
 
     /**
-     * @param onGrown called on the partition's loop, so it must be quick
+     * @param onGrown called on the partition's loop, so it must be fast
      */
     GrowthWatch(Runnable onGrown) {
         this.onGrown = onGrown;
     }
 
-    /** Waits there, unless it waits already; to be called before the look that finds nothing. */
+    /** Registers unless already registered. Call before the read that may find nothing. */
     void keepAt(PendingFetches waiting) {
         if (at.compareAndSet(null, waiting)) {
             waiting.add(wake);

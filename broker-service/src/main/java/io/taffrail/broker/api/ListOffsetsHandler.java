@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * ListOffsets 1–11 (KIP-79 by time, KIP-320 epochs, KIP-734 max timestamp, KIP-405 and KIP-1005 for
- * tiers, of which there is one here: local is all, and nothing is remote).
+ * ListOffsets 1–11 (KIP-79 timestamps, KIP-320 epochs, KIP-734 max timestamp, KIP-405 and KIP-1005
+ * tiered storage). There is only one tier: all data is local.
  */
 final class ListOffsetsHandler implements ApiHandler {
 
@@ -120,7 +120,7 @@ final class ListOffsetsHandler implements ApiHandler {
                 });
     }
 
-    /** Both have the client ask again; the older code is what older clients know. */
+    /** Both errors are retriable, but older clients know only the older code. */
     private static Errors asKnownIn(short version, Errors error) {
         return error == Errors.OFFSET_NOT_AVAILABLE && version < NOT_AVAILABLE_FROM
                 ? Errors.LEADER_NOT_AVAILABLE
@@ -143,7 +143,8 @@ final class ListOffsetsHandler implements ApiHandler {
         try {
             long asks = asked.timestamp();
             if (!view.isSettled() && asks != EARLIEST && asks != EARLIEST_LOCAL) {
-                // An earlier leader may have shown more: the end must not seem to go back.
+                // A previous leader may have exposed more, and the end offset must not appear to
+                // decrease.
                 return Errors.OFFSET_NOT_AVAILABLE;
             }
             if (asks == LATEST) {
@@ -169,7 +170,7 @@ final class ListOffsetsHandler implements ApiHandler {
         answer.setOffset(offset).setLeaderEpoch(log.leaderEpochs().epochOf(offset));
     }
 
-    /** A record that is not replicated yet has not happened for a consumer. */
+    /** A record that is not replicated yet is invisible to consumers. */
     private static void found(
             ListOffsetsPartitionResponse answer, @Nullable TimestampOffset found, long latest) {
         if (found != null && found.offset() < latest) {

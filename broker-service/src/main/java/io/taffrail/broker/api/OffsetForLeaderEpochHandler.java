@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetFo
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** OffsetForLeaderEpoch 2–4 (KIP-101, KIP-279, KIP-320): where an epoch ends in this log. */
+/** OffsetForLeaderEpoch 2–4 (KIP-101, KIP-279, KIP-320): the end offset of an epoch in this log. */
 final class OffsetForLeaderEpochHandler implements ApiHandler {
 
     private static final ApiRange RANGE = ApiRange.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4);
@@ -76,9 +76,9 @@ final class OffsetForLeaderEpochHandler implements ApiHandler {
             EpochEndOffset answer, PartitionView view, OffsetForLeaderPartition asked) {
         Errors standing = PartitionRead.standing(view, asked.currentLeaderEpoch());
         if (standing == Errors.NONE) {
-            // Where the log ends, not where it is replicated: after an election the high watermark
-            // may be behind what a consumer was shown, and the consumer would believe that its
-            // records were cut off, and go back.
+            // Use the log end offset: after an election, the high watermark may be behind what a
+            // consumer has read. The consumer would conclude that the log was truncated, and
+            // rewind.
             var end = view.log().endOffsetFor(asked.leaderEpoch());
             answer.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
         }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads one partition for a fetch: checks epochs and bounds, and finds the bytes. */
+/** Reads one partition for a fetch: validates epochs and offsets, and locates the bytes. */
 final class PartitionRead {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRead.class);
@@ -52,9 +52,9 @@ final class PartitionRead {
     }
 
     /**
-     * @param partition null when there is none here
-     * @param missing what to answer then
-     * @param onAgreed told of a follower whose log agrees with ours up to where it reads
+     * @param partition null if it is not on this broker
+     * @param missing the error to return in that case
+     * @param onAgreed called if a follower's log matches the leader's up to its fetch offset
      */
     PartitionData read(
             FetchPartition asked,
@@ -71,7 +71,7 @@ final class PartitionRead {
         }
         PartitionView view = partition.view();
         if (view == null) {
-            // Its log is being opened; waiting fetches are woken when it is there.
+            // The log is being opened; pending fetches are woken when it is ready.
             partition.open();
             var assigned = partitions.imageOf(partition.id());
             return assigned == null || assigned.hasLeader()
@@ -83,7 +83,7 @@ final class PartitionRead {
                 : forConsumer(data, partition, view, asked, maxBytes, minOneBatch, by);
     }
 
-    /** See {@link LogSlice#availableBytes}; of the last read. */
+    /** The {@link LogSlice#availableBytes} of the last read. */
     long availableBytes() {
         return availableBytes;
     }
@@ -165,7 +165,7 @@ final class PartitionRead {
         LogView log = view.log();
         long from = asked.fetchOffset();
         try {
-            // A replica keeps the empty batches of a compacted log, too.
+            // Replicas also receive the empty batches of a compacted log.
             ReadResult found =
                     by.isReplica()
                             ? log.read(from, maxBytes, bound, minOneBatch)
@@ -197,8 +197,9 @@ final class PartitionRead {
     }
 
     /**
-     * A client looks for another leader, and here again: by then the damage may be repaired from
-     * another replica. Without another replica it would never stop, so it is told what is wrong.
+     * After a storage error the client refreshes its metadata and retries, and by then the damage
+     * may have been repaired from another replica. With a single replica it would retry forever, so
+     * it gets the corruption error instead.
      */
     private Errors ofDamage(Partition partition) {
         var now = partitions.imageOf(partition.id());
@@ -220,12 +221,12 @@ final class PartitionRead {
         return now != null && now.hasReplica(replicaId);
     }
 
-    /** Whether this broker may answer as the leader, under the epoch that the client knows. */
+    /** Checks that this broker can respond as the leader in the epoch that the client knows. */
     static Errors standing(PartitionView view, int knownLeaderEpoch) {
         return ofClient(view, ReplicaRead.standing(view, knownLeaderEpoch));
     }
 
-    /** A leader that is cut off serves followers alone: clients are to look for another. */
+    /** An isolated leader serves only followers; clients must look for a new leader. */
     private static Errors ofClient(PartitionView view, EpochComparison standing) {
         boolean isCutOff = standing == EpochComparison.CURRENT && view.isCutOff();
         return error(isCutOff ? EpochComparison.NOT_SERVING : standing);
@@ -263,7 +264,7 @@ final class PartitionRead {
         }
     }
 
-    /** KIP-595: what the reader has after this is not ours. */
+    /** KIP-595: the reader's log diverges from the leader's after this offset. */
     private static PartitionData diverge(PartitionData data, EpochEnd leaders) {
         return data.setDivergingEpoch(
                 new EpochEndOffset().setEpoch(leaders.epoch()).setEndOffset(leaders.endOffset()));

@@ -4,7 +4,7 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
 import io.taffrail.broker.replication.LeaderState.FollowerLag;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -19,8 +19,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PartitionStanding 0, our own: how far the replicas of a partition are, for a gateway that follows
- * one record. Asked many times in a row, so it looks at one partition only, and opens no log.
+ * Handles PartitionStanding v0, a Taffrail extension: the offsets of a partition's replicas, for a
+ * gateway that traces one record. It is polled rapidly, so it reads only one partition and opens no
+ * log.
  */
 final class PartitionStandingHandler implements ApiHandler {
 
@@ -40,11 +41,11 @@ final class PartitionStandingHandler implements ApiHandler {
         var request = exchange.request(PartitionStandingRequest.class);
         Partition partition = partitions.find(request.topic(), request.partition());
         if (partition == null) {
-            Rejection absence = partitions.absence(request.topic(), request.partition());
+            ErrorCode absence = partitions.absence(request.topic(), request.partition());
             exchange.respond(PartitionStandingResponse.error(ErrorTable.code(absence)));
             return;
         }
-        // On the partition's loop, so that the view is of the same moment as the followers.
+        // Runs on the partition's loop, so that the view is consistent with the follower offsets.
         partition
                 .followerLags()
                 .thenAccept(lags -> exchange.respond(standing(partition.view(), lags)));
@@ -54,7 +55,7 @@ final class PartitionStandingHandler implements ApiHandler {
             @Nullable PartitionView view, Map<Integer, FollowerLag> lags) {
         if (view == null || !view.isLeader()) {
             return PartitionStandingResponse.error(
-                    ErrorTable.code(Rejection.NOT_LEADER_OR_FOLLOWER));
+                    ErrorTable.code(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         }
         List<Follower> followers =
                 lags.entrySet().stream()

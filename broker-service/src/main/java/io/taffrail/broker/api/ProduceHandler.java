@@ -12,7 +12,7 @@ import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.broker.storage.validation.FaultBudget;
 import io.taffrail.broker.storage.validation.RecordFault;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -42,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Produce 3–13 (KIP-98 idempotence and transactions, KIP-890, KIP-467 record errors, KIP-516 topic
- * ids, KIP-951 new leaders). The record bytes go to the partition's loop as slices of the request's
- * frame. To topics of coordinators only these write, each in the epoch in which it owns the
- * partition.
+ * IDs, KIP-951 leader hints). The records are passed to the partition's loop as slices of the
+ * request frame. Only coordinators can write to their topics, each in the epoch in which it owns
+ * the partition.
  */
 final class ProduceHandler implements ApiHandler {
 
@@ -53,7 +53,7 @@ final class ProduceHandler implements ApiHandler {
     private static final int NEW_LEADERS_FROM = 10;
     private static final short ALL = -1;
 
-    /** The timeout of a request with acks=0 has no meaning, and may be 0. */
+    /** Used with acks=0, where the request's timeout is meaningless and may be 0. */
     private static final int UNACKNOWLEDGED_MS = 30_000;
 
     private final Partitions partitions;
@@ -85,7 +85,7 @@ final class ProduceHandler implements ApiHandler {
         if (!isAckable) {
             production.refuseAll(
                     new Rejected(
-                            Rejection.INVALID_REQUIRED_ACKS,
+                            ErrorCode.INVALID_REQUIRED_ACKS,
                             "invalid acks value " + request.acks() + ": use -1 (all), 1 or 0"));
             return;
         }
@@ -119,7 +119,7 @@ final class ProduceHandler implements ApiHandler {
             production.refuse(
                     answer,
                     new Rejected(
-                            Rejection.INVALID_RECORD,
+                            ErrorCode.INVALID_RECORD,
                             "no records were sent for partition " + partition.id()));
             return;
         }
@@ -128,7 +128,7 @@ final class ProduceHandler implements ApiHandler {
             production.refuse(
                     answer,
                     new Rejected(
-                            Rejection.INVALID_TOPIC_EXCEPTION,
+                            ErrorCode.INVALID_TOPIC_EXCEPTION,
                             "only the coordinator can write to "
                                     + partition.id()
                                     + ": commit offsets through the consumer group instead"));
@@ -177,14 +177,14 @@ final class ProduceHandler implements ApiHandler {
                         exchange.asWriteSource()));
     }
 
-    /** With acks=0, the connection's next request of another kind still waits for the write. */
+    /** With acks=0, the connection's next request of another type still waits for the write. */
     private static Acks acksOf(ProduceRequestData request) {
         return request.acks() == ALL ? Acks.ALL : Acks.LEADER;
     }
 
     /**
-     * Whether the batch names the epoch that it is written for. Clients leave that to the broker
-     * and send -1 (librdkafka: 0), and no shard has an owner in its first epoch, 0.
+     * Whether the batch specifies its leader epoch. Clients leave that to the broker and send -1
+     * (librdkafka: 0), and no coordinator partition has an owner in epoch 0.
      */
     private static boolean isOfCoordinator(ByteBuffer records) {
         return records.remaining() >= BatchHeader.SIZE_BYTES
@@ -196,7 +196,7 @@ final class ProduceHandler implements ApiHandler {
                 && BatchHeader.isTransactional(records, records.position());
     }
 
-    /** Why there is no such partition here. */
+    /** The error for a partition that is not on this broker. */
     private Rejected absent(boolean byId, TopicProduceData topic, int index) {
         return byId
                 ? new Rejected(
@@ -211,12 +211,13 @@ final class ProduceHandler implements ApiHandler {
                         "partition " + topic.name() + "-" + index + " is not on this broker");
     }
 
-    /** One request on its way: counts the parts that are not answered yet. */
+    /** A produce request in progress. Counts the partitions whose result is outstanding. */
     private final class Production {
         private final Exchange exchange;
         private final ProduceRequestData request;
         private final ProduceResponseData response = new ProduceResponseData();
-        // One for the handler itself, so that no early result can finish the request.
+        // Starts at one for the handler itself, so that an early result cannot complete the
+        // request.
         private final AtomicInteger openParts = new AtomicInteger(1);
         private final FaultBudget faults = new FaultBudget();
         private volatile boolean failed;
@@ -276,7 +277,7 @@ final class ProduceHandler implements ApiHandler {
         void onResult(PartitionProduceResponse answer, Partition partition, AppendResult result) {
             switch (result) {
                 case Appended appended when appended.firstOffset() == Appended.FORGOTTEN ->
-                        answer.setErrorCode(ErrorTable.code(Rejection.DUPLICATE_SEQUENCE_NUMBER))
+                        answer.setErrorCode(ErrorTable.code(ErrorCode.DUPLICATE_SEQUENCE_NUMBER))
                                 .setErrorMessage(
                                         "the batch is a duplicate, and its original offset is no longer known")
                                 .setLogStartOffset(appended.logStartOffset());
@@ -289,7 +290,7 @@ final class ProduceHandler implements ApiHandler {
                     refuse(answer, described.rejected());
                     refusals.note(partition.id().topic(), refused.rejected());
                     name(answer, described.records());
-                    if (refused.rejected().reason() == Rejection.NOT_LEADER_OR_FOLLOWER) {
+                    if (refused.rejected().reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
                         nameLeader(answer, partition);
                     }
                 }
@@ -336,7 +337,8 @@ final class ProduceHandler implements ApiHandler {
             if (request.acks() != 0) {
                 exchange.respond(response);
             } else if (failed) {
-                // The only way to tell such a producer that something is wrong (as Kafka does).
+                // As in Kafka, closing the connection is the only way to report an error to such a
+                // producer.
                 exchange.refuse("a produce request with acks=0 failed");
             } else {
                 exchange.respondNothing();

@@ -4,7 +4,7 @@ import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.partition.ProducerTransaction;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.records.BatchHeader;
@@ -15,45 +15,45 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactions of produce requests (KIP-98, KIP-890), as coordinators know them and as clients
- * of different versions want to hear of them.
+ * Verifies the transactions of produce requests with their coordinators (KIP-98, KIP-890), and maps
+ * errors to the codes that each client version expects.
  */
 final class ProducedTransactions {
 
-    /** Clients leave it to the broker to add the partition to their transaction. */
+    /** From this version on, the broker adds the partition to the client's transaction. */
     private static final int ADDED_BY_BROKERS_FROM = 12;
 
-    /** Clients know TRANSACTION_ABORTABLE. */
+    /** From this version on, clients understand TRANSACTION_ABORTABLE. */
     private static final int ABORTABLE_FROM = 11;
 
     private final Function<Claim, CompletableFuture<Optional<Rejected>>> coordinators;
 
     /**
-     * @param coordinators asked whether a partition is a part of a transaction; never fails
+     * @param coordinators verifies that a partition is part of a transaction; never fails
      */
     ProducedTransactions(Function<Claim, CompletableFuture<Optional<Rejected>>> coordinators) {
         this.coordinators = coordinators;
     }
 
-    /** How the log is to judge the sequences of a batch in a transaction. */
+    /** Determines how the log validates the sequence numbers of a transactional batch. */
     static AppendOrigin originOf(int version) {
         return version >= ADDED_BY_BROKERS_FROM
                 ? AppendOrigin.NEXT_EPOCH_CLIENT
                 : AppendOrigin.CLIENT;
     }
 
-    /** Why a transactional batch can never be taken there, or null. */
+    /** Why the partition can never accept this transactional batch, or null. */
     static @Nullable Rejected objection(PartitionId id, @Nullable String transactionalId) {
         if (CoordinatedTopics.contains(id.topic())) {
             return new Rejected(
-                    Rejection.INVALID_TOPIC_EXCEPTION,
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
                     ("%s does not accept transactional batches: its coordinators store the state of open"
                                     + " transactions as their own records")
                             .formatted(id));
         }
         return transactionalId == null
                 ? new Rejected(
-                        Rejection.INVALID_TXN_STATE,
+                        ErrorCode.INVALID_TXN_STATE,
                         ("received a transactional batch for %s in a request without a transactional id: no"
                                         + " coordinator could complete the transaction")
                                 .formatted(id))
@@ -61,8 +61,8 @@ final class ProducedTransactions {
     }
 
     /**
-     * @param version of the produce request
-     * @param batch whose header is there
+     * @param version the version of the produce request
+     * @param batch a batch with a complete header
      */
     ProducerTransaction of(int version, String transactionalId, PartitionId id, ByteBuffer batch) {
         var header = new BatchHeader().wrap(batch, batch.position());
@@ -100,19 +100,19 @@ final class ProducedTransactions {
 
         @Override
         public Rejected toClient(Rejected refusal) {
-            Rejection known =
+            ErrorCode known =
                     switch (refusal.reason()) {
-                        // An older client would not try again, but for this.
+                        // An older client retries only with NOT_ENOUGH_REPLICAS.
                         case CONCURRENT_TRANSACTIONS ->
                                 version >= ADDED_BY_BROKERS_FROM
-                                        ? Rejection.CONCURRENT_TRANSACTIONS
-                                        : Rejection.NOT_ENOUGH_REPLICAS;
+                                        ? ErrorCode.CONCURRENT_TRANSACTIONS
+                                        : ErrorCode.NOT_ENOUGH_REPLICAS;
                         case TRANSACTION_ABORTABLE ->
                                 version >= ABORTABLE_FROM
-                                        ? Rejection.TRANSACTION_ABORTABLE
-                                        : Rejection.INVALID_TXN_STATE;
-                        // What producers expect of brokers.
-                        case PRODUCER_FENCED -> Rejection.INVALID_PRODUCER_EPOCH;
+                                        ? ErrorCode.TRANSACTION_ABORTABLE
+                                        : ErrorCode.INVALID_TXN_STATE;
+                        // The code that producers expect from a broker.
+                        case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
                         default -> refusal.reason();
                     };
             return new Rejected(known, refusal.message());

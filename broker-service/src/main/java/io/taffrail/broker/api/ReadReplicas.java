@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a consumer had better read (KIP-392): at an in-sync replica in its own rack, when the
- * leader stands in another, so that records cross the border between racks once and not once for
- * each consumer. A consumer without a rack reads at the leader.
+ * Selects a consumer's preferred read replica (KIP-392): an in-sync replica in the consumer's rack
+ * if the leader is in another rack. Records then cross racks once instead of once per consumer. A
+ * consumer without a rack reads from the leader.
  */
 final class ReadReplicas {
 
@@ -25,7 +25,10 @@ final class ReadReplicas {
     private final Function<MetadataImage, EffectiveConfigs> configs;
     private volatile Choice choice = new Choice(MetadataImage.EMPTY, false);
 
-    /** Whether racks count, as of that image; concluding it for each fetch would cost too much. */
+    /**
+     * Whether rack-aware selection is enabled in that image. Cached, because resolving it per fetch
+     * is too expensive.
+     */
     private record Choice(MetadataImage image, boolean byRack) {}
 
     ReadReplicas(
@@ -38,7 +41,7 @@ final class ReadReplicas {
     }
 
     /**
-     * @param rack the consumer's, or empty
+     * @param rack the consumer's rack, or empty
      * @return the broker to read from, or {@link #HERE}
      */
     int nearest(PartitionId id, String rack) {
@@ -63,7 +66,10 @@ final class ReadReplicas {
         return known.byRack();
     }
 
-    /** Of several in the rack, partitions take different ones, so that each has its share. */
+    /**
+     * If the rack has several replicas, different partitions choose different ones to spread the
+     * load.
+     */
     static int nearest(MetadataImage image, PartitionImage partition, int localId, String rack) {
         if (isIn(rack, image.node(localId))) {
             return HERE;

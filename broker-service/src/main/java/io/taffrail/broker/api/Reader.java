@@ -6,13 +6,12 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 
 /**
- * Who fetches, and so what may be seen: a consumer sees what is replicated, on the leader or on a
- * follower (KIP-392); a follower sees everything, on the leader alone.
- *
- * @param replicaId the follower that fetches, or below 0 for a consumer
- * @param nodeEpoch the follower's registration, or -1
- * @param mayReadFollowers whether the client knows that a follower may answer
- * @param rack where the consumer says that it stands, or empty
+ * The sender of a fetch, which determines the visible records. A consumer sees committed records,
+ * on the leader or a follower (KIP-392); a follower sees all records, on the leader only.
+ * @param replicaId the follower's ID, or negative for a consumer
+ * @param nodeEpoch the epoch of the follower's registration, or -1
+ * @param mayReadFollowers whether the client supports fetching from followers
+ * @param rack the consumer's rack, or empty
  */
 record Reader(
         int replicaId,
@@ -41,7 +40,7 @@ record Reader(
         return replicaId >= 0;
     }
 
-    /** What this follower asks of a partition that it replicates. */
+    /** This follower's read request for one partition. */
     ReplicaRead replicaRead(FetchPartition asked) {
         return new ReplicaRead(
                 replicaId,
@@ -52,7 +51,7 @@ record Reader(
                 asked.logStartOffset());
     }
 
-    /** The offset from which on nothing is shown to this consumer. */
+    /** The first offset that is not visible to this consumer. */
     long bound(PartitionView view) {
         return isReadCommitted ? view.lastStableOffset() : view.highWatermark();
     }

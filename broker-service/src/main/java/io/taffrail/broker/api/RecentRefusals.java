@@ -1,7 +1,7 @@
 package io.taffrail.broker.api;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.RefusedWrites;
 import java.util.Comparator;
@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The writes that this broker refuses, by topic and reason, while an operator can help: what a
- * producer got wrong is not noted, nor what it finds out by itself, such as another leader. Any
- * thread.
+ * The writes that this broker has recently rejected for reasons that need an operator, by topic and
+ * reason. Producer errors, and errors that producers resolve themselves such as a leader change,
+ * are not recorded. Thread-safe.
  */
 final class RecentRefusals {
 
-    /** After so long without a refusal, writes succeed again, or producers have stopped. */
+    /**
+     * After this long without a rejection, either writes succeed again or producers have stopped.
+     */
     private static final long QUIET_MS = 30_000;
 
     private static final int KINDS_MAX = 1_000;
@@ -24,7 +26,7 @@ final class RecentRefusals {
     private final Clock clock;
     private final Map<Kind, Period> periods = new ConcurrentHashMap<>();
 
-    private record Kind(String topic, Rejection reason) {}
+    private record Kind(String topic, ErrorCode reason) {}
 
     private record Period(long count, long sinceMs, long lastMs, String message) {
 
@@ -55,14 +57,14 @@ final class RecentRefusals {
                                         known.count + 1, known.sinceMs, nowMs, refusal.message()));
     }
 
-    private static boolean needsAnOperator(Rejection reason) {
+    private static boolean needsAnOperator(ErrorCode reason) {
         return switch (reason) {
             case KAFKA_STORAGE_ERROR, NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND -> true;
             default -> false;
         };
     }
 
-    /** By topic and reason. */
+    /** Sorted by topic and reason. */
     List<RefusedWrites> now() {
         long nowMs = clock.nowMs();
         periods.values().removeIf(period -> period.isOver(nowMs));

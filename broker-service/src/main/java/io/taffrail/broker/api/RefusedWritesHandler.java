@@ -6,7 +6,10 @@ import io.taffrail.protocol.server.Exchange;
 import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.RefusedWritesResponse;
 
-/** RefusedWrites 0, our own: which writes this broker refuses and why, for the dashboard. */
+/**
+ * Handles RefusedWrites v0, a Taffrail extension for the dashboard: which writes this broker
+ * rejects, and why.
+ */
 final class RefusedWritesHandler implements ApiHandler {
 
     private final RecentRefusals refusals;

@@ -31,10 +31,13 @@ import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** The schema registry's topic: this broker's own log where it leads, or over the wire. */
+/**
+ * Reads the schema registry's topic: from the local log if this broker is the leader, otherwise
+ * from the leader.
+ */
 public final class RegistryTopic implements SchemaLog {
 
-    /** Before those of {@link WirePeers}. */
+    /** Below the lanes of {@link WirePeers}. */
     private static final int LANE = 10;
 
     private static final long TIMEOUT_MS = 2_000;
@@ -50,7 +53,7 @@ public final class RegistryTopic implements SchemaLog {
     private final Function<UUID, @Nullable Partition> own;
 
     /**
-     * @param own this broker's replica of the topic with that id, or null
+     * @param own returns the local replica of the topic with that ID, or null
      */
     public RegistryTopic(
             int localId,

@@ -20,7 +20,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** StrayLogs 0, our own. Each request runs on a virtual thread, because it waits for the disk. */
+/**
+ * Handles StrayLogs v0, a Taffrail extension. Each request runs on a virtual thread, because it
+ * blocks on disk I/O.
+ */
 final class StrayLogsHandler implements ApiHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogsHandler.class);

@@ -4,7 +4,7 @@ import io.taffrail.broker.partition.IsrProposals;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.LeaderState.Proposal;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -22,15 +22,16 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposals to the controller as AlterPartition requests (KIP-497), one at a time with all that has
- * gathered meanwhile. What has no answer is asked again: only an answer says what holds.
+ * Sends ISR proposals to the controller as AlterPartition requests (KIP-497). One request is in
+ * flight at a time, and the next carries all proposals that have accumulated. A proposal is retried
+ * until it gets a response, because only a response reveals the outcome.
  */
 public final class WireIsrProposals implements IsrProposals {
 
     private static final int TIMEOUT_MS = 5_000;
     private static final long RETRY_MS = 50;
 
-    /** A request must fit the controller's bound; a proposal takes some tens of bytes. */
+    /** Keeps a request within the controller's size limit; a proposal takes tens of bytes. */
     private static final int PROPOSALS_MAX = 2_000;
 
     private final ControllerLink link;
@@ -129,7 +130,8 @@ public final class WireIsrProposals implements IsrProposals {
             }
         }
         if (sent.values().stream().anyMatch(waiting::containsValue)) {
-            // Passed over: asked again, after a while so as not to run in circles.
+            // Some proposals were missing from the response: retry after a delay to avoid a busy
+            // loop.
             loop.schedule(RETRY_MS, this::ask);
         } else {
             ask();
@@ -137,8 +139,8 @@ public final class WireIsrProposals implements IsrProposals {
     }
 
     /**
-     * A refusal comes with the state that holds. A newer one may be this very proposal, granted
-     * when it was sent before and its answer was lost, so it is what counts.
+     * A rejection includes the current state. A newer state takes precedence, because it may be
+     * this proposal, accepted in an earlier attempt whose response was lost.
      */
     private static Outcome outcome(
             Proposal proposal, AlterPartitionResponseData.PartitionData partition) {
@@ -147,10 +149,10 @@ public final class WireIsrProposals implements IsrProposals {
             return new Outcome.Decided(
                     partition.leaderEpoch(), partition.partitionEpoch(), partition.isr());
         }
-        Rejection reason = ErrorTable.rejection(partition.errorCode());
+        ErrorCode reason = ErrorTable.rejection(partition.errorCode());
         return new Outcome.Refused(
                 new Rejected(
-                        reason == null ? Rejection.UNKNOWN_SERVER_ERROR : reason,
+                        reason == null ? ErrorCode.UNKNOWN_SERVER_ERROR : reason,
                         "the controller returned " + Errors.forCode(partition.errorCode())));
     }
 }

@@ -5,7 +5,7 @@ import io.taffrail.broker.partition.LeaderAnswer;
 import io.taffrail.broker.partition.PartitionId;
 import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.client.NodeAddress;
@@ -23,8 +23,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /**
- * Fetches from a leader as followers do: in a session, so that what has not changed is not said
- * again (KIP-227), with the last epoch, so that the leader sees where logs part (KIP-595).
+ * Fetches from a leader as a follower: in a session, so that unchanged partitions are not resent
+ * (KIP-227), and with the last fetched epoch, so that the leader can detect divergence (KIP-595).
  */
 public final class WireLeaderSource implements LeaderSource {
 
@@ -32,7 +32,7 @@ public final class WireLeaderSource implements LeaderSource {
     private static final int RESPONSE_BYTES_MAX = 10 * 1024 * 1024;
     private static final int PARTITION_BYTES_MAX = 1024 * 1024;
 
-    /** Short, because a partition that comes to this leader meanwhile has to wait for it. */
+    /** Short, because a partition newly assigned to this leader must wait for the current fetch. */
     private static final int WAIT_MS = 100;
 
     private static final int TIMEOUT_MS = 10_000;
@@ -49,8 +49,8 @@ public final class WireLeaderSource implements LeaderSource {
     private long askedInNodeEpoch = -1;
 
     /**
-     * @param lane of the connections to the leader, for this source alone: a request that waits at
-     *     the leader holds up those behind it
+     * @param lane the connection to the leader, reserved for this source because a request that
+     * waits at the leader blocks those behind it
      */
     public WireLeaderSource(
             NodeClient client,
@@ -69,8 +69,8 @@ public final class WireLeaderSource implements LeaderSource {
     public CompletableFuture<Map<PartitionId, LeaderAnswer>> fetch(Round round) {
         long nodeEpoch = localNodeEpoch.getAsLong();
         if (nodeEpoch != askedInNodeEpoch) {
-            // Leaders count what was asked for under the registration of then: ask for everything
-            // again.
+            // Leaders associate fetch positions with the node epoch they were sent in, so resend
+            // all of them.
             session.startOver();
             askedInNodeEpoch = nodeEpoch;
         }
@@ -110,7 +110,7 @@ public final class WireLeaderSource implements LeaderSource {
     private Map<PartitionId, LeaderAnswer> read(FetchResponseData response) {
         Map<PartitionId, LeaderAnswer> answers = new HashMap<>();
         if (!session.accept(response)) {
-            // The session is over; the next request begins another one.
+            // The session has ended; the next request starts a new one.
             return answers;
         }
         for (var topic : response.responses()) {
@@ -130,10 +130,10 @@ public final class WireLeaderSource implements LeaderSource {
             return new LeaderAnswer.OutOfRange(partition.logStartOffset());
         }
         if (partition.errorCode() != Errors.NONE.code()) {
-            Rejection reason = ErrorTable.rejection(partition.errorCode());
+            ErrorCode reason = ErrorTable.rejection(partition.errorCode());
             return new LeaderAnswer.Refused(
                     new Rejected(
-                            reason == null ? Rejection.UNKNOWN_SERVER_ERROR : reason,
+                            reason == null ? ErrorCode.UNKNOWN_SERVER_ERROR : reason,
                             "the leader returned " + Errors.forCode(partition.errorCode())));
         }
         if (FetchResponse.isDivergingEpoch(partition)) {

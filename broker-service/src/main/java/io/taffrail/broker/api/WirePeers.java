@@ -26,19 +26,21 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** The other brokers, as this one asks them: for what it follows, and for what it has lost. */
+/**
+ * The client for other brokers, used for replication and to fetch records that were lost locally.
+ */
 public final class WirePeers implements PeerRecords {
 
     private static final int LANE = 11;
 
-    /** Of the first loop that follows; one for each of them. */
+    /** The lane of the first partition loop; each loop has its own. */
     private static final int FOLLOWING_LANE = 12;
 
     private static final short VERSION = 17;
     private static final int BYTES_MAX = 1024 * 1024;
     private static final int WITHOUT_SESSION = -1;
 
-    /** While the other opens its log. */
+    /** Allows the peer time to open its log. */
     private static final int WAIT_MS = 500;
 
     private static final int TIMEOUT_MS = 5_000;
@@ -49,7 +51,7 @@ public final class WirePeers implements PeerRecords {
     private final Supplier<MetadataImage> image;
 
     /**
-     * @param localNodeEpoch this broker's registration
+     * @param localNodeEpoch the epoch of this broker's registration
      */
     public WirePeers(
             NodeClient client,
@@ -63,9 +65,8 @@ public final class WirePeers implements PeerRecords {
     }
 
     /**
-     * Follows that broker.
-     *
-     * @param turn of the loop that does
+     * Creates a source that replicates from that broker.
+     * @param turn the index of the loop that uses it
      */
     public LeaderSource leaderSource(NodeImage leader, int turn) {
         return new WireLeaderSource(
@@ -110,7 +111,8 @@ public final class WirePeers implements PeerRecords {
                         .setCurrentLeaderEpoch(leaderEpoch)
                         .setFetchOffset(offset)
                         .setPartitionMaxBytes(BYTES_MAX);
-        // As a consumer that names no rack, so that it answers itself, follower or leader.
+        // Fetch as a consumer without a rack, so that the peer serves the request itself, leader or
+        // not.
         var request =
                 new FetchRequestData()
                         .setIsolationLevel(isolation.id())

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.IntConsumer;
 
-/** Reports as ReportReplicas requests, one at a time with all that have gathered meanwhile. */
+/**
+ * Sends replica reports as ReportReplicas requests. One request is in flight at a time, and the
+ * next carries all reports that have accumulated.
+ */
 public final class WireReplicaReports implements ReplicaReports {
 
     private static final int TIMEOUT_MS = 5_000;

@@ -10,7 +10,7 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -34,18 +34,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * WriteTxnMarkers 1–2 (KIP-98, KIP-1228): the coordinator of a transaction has it ended in the
- * partitions that this broker leads. Answered when every marker is replicated.
+ * WriteTxnMarkers 1–2 (KIP-98, KIP-1228): a coordinator completes a transaction in the partitions
+ * that this broker leads. Responds when every marker is replicated.
  */
 final class WriteTxnMarkersHandler implements ApiHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteTxnMarkersHandler.class);
     private static final ApiRange RANGE = ApiRange.of(ApiKeys.WRITE_TXN_MARKERS, 1, 2);
 
-    /** The version of transactions in which a marker carries the producer's next epoch. */
+    /** The transaction version from which a marker carries the producer's next epoch. */
     private static final int NEXT_EPOCH_FROM = 2;
 
-    /** As Kafka's {@code request.timeout.ms}. */
+    /** Matches Kafka's {@code request.timeout.ms}. */
     private static final long TIMEOUT_NS = 30_000_000_000L;
 
     private final Partitions partitions;
@@ -93,7 +93,7 @@ final class WriteTxnMarkersHandler implements ApiHandler {
         Partition partition = partitions.find(topic, index);
         if (CoordinatedTopics.contains(topic)) {
             return refused(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     ("%s-%d does not accept transaction markers: its coordinators complete transactions there on"
                                     + " request")
                             .formatted(topic, index));
@@ -122,7 +122,7 @@ final class WriteTxnMarkersHandler implements ApiHandler {
         return result;
     }
 
-    private static CompletableFuture<AppendResult> refused(Rejection reason, String message) {
+    private static CompletableFuture<AppendResult> refused(ErrorCode reason, String message) {
         return CompletableFuture.completedFuture(new Refused(new Rejected(reason, message)));
     }
 
@@ -130,9 +130,9 @@ final class WriteTxnMarkersHandler implements ApiHandler {
         switch (result) {
             case Appended _ -> {}
             case Refused refused -> {
-                // The answer has no place for the message.
+                // The response has no field for the message.
                 refusals.note(topic, refused.rejected());
-                if (refused.rejected().reason() == Rejection.INVALID_REQUEST) {
+                if (refused.rejected().reason() == ErrorCode.INVALID_REQUEST) {
                     LOG.warn("rejected a transaction marker: {}", refused.rejected().message());
                 }
                 answer.setErrorCode(ErrorTable.code(refused.rejected().reason()));

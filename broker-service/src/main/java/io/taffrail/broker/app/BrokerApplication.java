@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** A broker in a process of its own. */
+/** Runs a broker as a separate process. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @Import({BrokerConfiguration.class, GuardedPort.class})
@@ -35,18 +35,20 @@ public class BrokerApplication {
                 Map.of(
                         "spring.application.name", "broker",
                         "spring.main.banner-mode", "off",
-                        // The controller's database is on the shared class path, and none of ours.
+                        // The controller's database is on the shared class path, but the broker
+                        // does not use it.
                         "spring.autoconfigure.exclude",
                                 "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration,"
                                         + "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration,"
                                         + "org.springframework.boot.data.jpa.autoconfigure.DataJpaRepositoriesAutoConfiguration",
-                        // Loopback unless told otherwise: no one is asked for a password.
+                        // Loopback by default, because no authentication is required.
                         "server.address", "127.0.0.1",
                         "server.port", "8082",
                         "management.endpoints.web.exposure.include", "health,prometheus",
                         "management.endpoint.health.probes.enabled", "true",
-                        // Ready is who accepts requests: never "everything is in sync", or one
-                        // slow disk would take the whole cluster out of service.
+                        // Readiness means that requests are accepted. It must not require all
+                        // replicas to be in sync, or one slow disk would take the whole cluster out
+                        // of service.
                         "management.endpoint.health.group.readiness.include",
                                 "readinessState,broker"));
         ServiceStart.run(application, Service.BROKER, arguments);

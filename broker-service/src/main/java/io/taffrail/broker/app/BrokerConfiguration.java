@@ -22,7 +22,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /**
- * A broker as beans. Imported by the service's own application, and by processes that embed one.
+ * The broker's Spring beans. Imported by the broker application and by processes that embed a
+ * broker.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BrokerProperties.class)
@@ -40,7 +41,7 @@ public class BrokerConfiguration {
                 () -> config(properties, inThisProcess), metrics, listener, trust);
     }
 
-    /** What other roles of this process join, instead of a listener of their own. */
+    /** The listener that other roles in this process share instead of opening their own. */
     @Bean
     SharedListener sharedListener() {
         return new SharedListener();
@@ -51,7 +52,7 @@ public class BrokerConfiguration {
         return new BrokerMetrics(registry);
     }
 
-    /** Registered where there is a Prometheus to ask. */
+    /** Registered only if there is a Prometheus registry. */
     @Bean
     BrokerScrape brokerScrape(
             BrokerLifecycle lifecycle,

@@ -4,7 +4,9 @@ import io.taffrail.broker.BrokerNode;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Up when the broker accepts requests, and has been in sync with all that it keeps. */
+/**
+ * Reports UP when the broker accepts requests and all its replicas have caught up since startup.
+ */
 final class BrokerHealth implements HealthIndicator {
 
     private final BrokerLifecycle lifecycle;

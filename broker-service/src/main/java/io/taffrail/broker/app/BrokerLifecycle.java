@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the broker with the application and stops it before whatever it depends on. A broker that
- * cannot start ends the process with the reason: a supervisor's restart is worth more than a
- * process that only looks alive.
+ * Starts the broker with the application and stops it before its dependencies. If the broker cannot
+ * start, the process exits with the reason, so that a supervisor restarts it instead of leaving a
+ * process that only appears alive.
  */
 public final class BrokerLifecycle implements SmartLifecycle {
 
@@ -86,7 +86,7 @@ public final class BrokerLifecycle implements SmartLifecycle {
         return PHASE;
     }
 
-    /** The broker, or null before the start and after the stop. */
+    /** The broker, or null if it is not running. */
     public @Nullable BrokerNode node() {
         return node;
     }

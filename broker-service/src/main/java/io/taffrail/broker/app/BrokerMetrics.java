@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a broker times where it happens, so that it must be cheap there. What can be counted at the
- * scrape is {@link BrokerScrape}'s.
+ * The broker's timers. They are recorded on the hot path and must be cheap. Values that can be
+ * computed at scrape time are in {@link BrokerScrape}.
  */
 final class BrokerMetrics implements DiskObserver {
 

@@ -17,25 +17,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker's partitions as one scrape finds them: one look at each, which opens no log and waits
- * for no loop.
- *
- * @param partitions by topic and number
- * @param topics how many topics they are of
- * @param takenMs a stopwatch's reading
+ * A snapshot of a broker's partitions for one scrape. Taking it opens no log and waits for no loop.
+ * @param partitions sorted by topic and partition
+ * @param topics the number of distinct topics
+ * @param takenMs monotonic time
  */
 record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
 
     /**
-     * One partition.
-     *
-     * @param isLeader whether this broker leads, as the controller says
-     * @param needed {@code min.insync.replicas}, or all replicas where there are fewer
-     * @param view null while its log has not been opened, so that its size is not known
-     * @param lag null where this broker does not follow
-     * @param compaction null for a log that is not compacted, or not open
-     * @param dirtyRatioMin {@code min.cleanable.dirty.ratio}; 1 where {@code min.compaction.lag.ms}
-     *     keeps new records from compaction, so that it is never due
+     * The state of one partition.
+     * @param isLeader whether the metadata names this broker as the leader
+     * @param needed {@code min.insync.replicas}, or the number of replicas if that is lower
+     * @param view null until the log is opened
+     * @param lag null if this broker is not a follower
+     * @param compaction null if the log is not compacted or not open
+     * @param dirtyRatioMin {@code min.cleanable.dirty.ratio}; 1 if {@code min.compaction.lag.ms}
+     * protects new records, so that compaction is never reported as due
      */
     record Replica(
             String topic,
@@ -88,7 +85,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
         return new BrokerReading(replicas, bounds.size(), takenMs);
     }
 
-    /** What a topic's settings say of its partitions. */
+    /** The thresholds from a topic's settings. */
     private record Bounds(int minInSyncReplicas, double dirtyRatioMin) {
 
         static Bounds of(EffectiveConfigs configs, String topic) {
@@ -110,7 +107,7 @@ record BrokerReading(List<Replica> partitions, int topics, long takenMs) {
         boolean isOffline = view != null && view.leaderEpoch() < 0;
         String number = Integer.toString(id.partition());
         if (now == null) {
-            // Deleted meanwhile, or not said by this image yet.
+            // The partition was just deleted, or is not in this image yet.
             return new Replica(
                     id.topic(),
                     number,

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker counts when Prometheus asks: everything about topics and partitions. Nothing of it
- * is kept between scrapes, so that ten thousand partitions cost nothing between scrapes.
+ * Collects the topic and partition metrics when Prometheus scrapes. Nothing is retained, so ten
+ * thousand partitions cost nothing between scrapes.
  */
 final class BrokerScrape implements MultiCollector {
 
@@ -23,7 +23,7 @@ final class BrokerScrape implements MultiCollector {
     private final Clock clock;
 
     /**
-     * @param node null before the start and after the stop
+     * @param node supplies null while the broker is not running
      */
     BrokerScrape(
             Supplier<@Nullable BrokerNode> node,

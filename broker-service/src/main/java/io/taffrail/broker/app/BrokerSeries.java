@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** A broker's series under our own names; docs/reference/metrics.md says what each means. */
+/** A broker's metrics under Taffrail's names; see docs/reference/metrics.md. */
 final class BrokerSeries {
 
     private BrokerSeries() {}

@@ -5,15 +5,15 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 
 /**
- * Whether a broker has everything again after its start. Who restarts brokers one after the other
- * waits for it, or the next one would take the last replica in sync along. Once it was there, the
- * broker is not judged by this any more: a slow disk later on must not take it out of service.
+ * Tracks whether a broker has caught up after startup. A rolling restart waits for this, or
+ * stopping the next broker could remove the last in-sync replica. Once caught up, the broker is not
+ * checked again: a slow disk later on must not take it out of service.
  */
 final class CatchUpState {
 
     private boolean isDone;
 
-    /** How many partitions the broker is still behind with; none once it has caught up. */
+    /** The number of replicas that are not in sync yet; always 0 once the broker has caught up. */
     synchronized int remaining(MetadataImage image, int brokerId) {
         if (isDone) {
             return 0;

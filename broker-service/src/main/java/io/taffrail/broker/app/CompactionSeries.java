@@ -12,15 +12,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a broker compacts logs, under our names, and under Kafka's as far as {@link KafkaNames} takes
- * them.
+ * Compaction metrics, under Taffrail's names and under the Kafka names that follow the rules of
+ * {@link KafkaNames}.
  */
 final class CompactionSeries {
 
     private CompactionSeries() {}
 
     /**
-     * @param activity null for a broker that compacts nothing
+     * @param activity null if the broker has no compactor
      */
     static void write(
             Exposition to,

@@ -16,13 +16,13 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A broker's series under the names that Kafka's have when they come through the JMX exporter with
- * Strimzi's rules, so that the dashboards and alerts that people have go on working. As there,
- * traffic is told in all (without a topic) and by topic. Where partitions begin and end has the
- * names of kafka_exporter as well, which asks brokers for it; here the brokers tell it themselves.
+ * A broker's metrics under the names that Kafka's JMX exporter produces with Strimzi's rules, so
+ * that existing dashboards and alerts keep working. As in Kafka, traffic is reported in total
+ * (without a topic label) and per topic. Partition start and end offsets are also exported under
+ * the names of kafka_exporter, so that no separate exporter is needed.
  *
- * <p>Left out is what {@code promtool check metrics} refuses ({@code …_percent}, {@code …_count}),
- * and quantiles, which cannot be added up.
+ * <p>Omitted are names that {@code promtool check metrics} rejects ({@code …_percent}, {@code
+ * …_count}), and quantiles, which cannot be aggregated.
  */
 final class KafkaNames {
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The queues that this broker has loaded, summed over their partitions. */
+/** Metrics of the queues loaded on this broker, summed over their partitions. */
 final class QueueSeries {
 
     private QueueSeries() {}

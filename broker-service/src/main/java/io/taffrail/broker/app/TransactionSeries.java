@@ -4,13 +4,16 @@ import io.taffrail.broker.app.BrokerReading.Replica;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.metrics.Exposition;
 
-/** What readers of committed records wait for in the partitions that a broker leads. */
+/**
+ * Metrics of the open transactions that block read_committed consumers of this broker's leader
+ * partitions.
+ */
 final class TransactionSeries {
 
     private TransactionSeries() {}
 
     /**
-     * @param nowMs in milliseconds since 1970
+     * @param nowMs Unix time in milliseconds
      */
     static void write(Exposition to, BrokerReading reading, long nowMs) {
         long open = 0;

@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Fetchers on each loop that has partitions, for those alone: what a leader answers is appended
- * where it arrives, and a loop that is busy holds up no fetch for another's partitions.
+ * Runs separate replica fetchers on each partition loop. A response is appended on the loop that
+ * receives it, and a busy loop does not delay the fetches of other loops.
  */
 public final class FetchersByLoop implements FollowedPartitions {
 
     private final Map<Loop, ReplicaFetchers> byLoop = new LinkedHashMap<>();
 
-    /** How a leader is asked. */
+    /** Creates the fetch client for a leader. */
     @FunctionalInterface
     public interface LeaderSources {
 
         /**
-         * @param turn of the loop among the loops; each has its own way to the leader, where its
-         *     requests wait for no others
+         * @param turn the index of the loop; each loop has its own connection to the leader, so its
+         * requests do not wait for those of others
          */
         LeaderSource of(NodeImage leader, int turn);
     }
@@ -54,7 +54,10 @@ public final class FetchersByLoop implements FollowedPartitions {
         return Objects.requireNonNull(byLoop.get(partition.loop()));
     }
 
-    /** Nodes may have come back at another address. Any thread, with ever newer images. */
+    /**
+     * Applies a new image, in which nodes may have a new address. Thread-safe; images must be in
+     * order.
+     */
     public void follow(MetadataImage next) {
         byLoop.values().forEach(each -> each.follow(next));
     }

@@ -7,22 +7,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Fetches from one leader for all partitions that follow it. One request at a time. */
+/**
+ * Fetches from one leader for all partitions that follow it. One request is in flight at a time.
+ */
 public interface LeaderSource {
 
     /**
-     * @return what there is for some of the partitions; completes on any thread, and fails when the
-     *     leader cannot be reached
+     * @return the responses for some of the partitions; completes on any thread, and fails if the
+     * leader is unreachable
      */
     CompletableFuture<Map<PartitionId, LeaderAnswer>> fetch(Round round);
 
     /**
-     * What to ask for, as what differs from the round before: of many thousand partitions few
-     * change. Belongs to the caller once the answer has come.
-     *
-     * @param changed those that begin to follow or go on elsewhere
-     * @param paused those to be left out until they are changed again
-     * @param all every partition that follows and can take more, as of the call
+     * The partitions to fetch, as a delta from the previous round, because few of many thousands
+     * change. The caller owns it again once the response has arrived.
+     * @param changed partitions that are new or have a new position
+     * @param paused partitions to omit until they change again
+     * @param all every follower partition that is ready for more data at the time of the call
      */
     record Round(
             Map<PartitionId, Wanted> changed,
@@ -30,9 +31,8 @@ public interface LeaderSource {
             Map<PartitionId, Wanted> all) {}
 
     /**
-     * Where a partition wants to go on.
-     *
-     * @param leaderEpoch the epoch in which it follows
+     * A partition's next fetch position.
+     * @param leaderEpoch the epoch of the leader that it follows
      */
     record Wanted(int leaderEpoch, ReplicaPosition position) {}
 }

@@ -26,18 +26,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this broker's replicas up with one leader: asks for what comes next in all of them, hands
- * each what is for it, and asks again when all of that is on the disk. What the leader counts as
- * replicated is what was asked for, so nothing is asked for before its turn. A partition that is
- * slow with its part sits the next round out.
+ * Replicates from one leader: fetches for all partitions, passes each its response, and fetches
+ * again when the data is on disk. The leader treats a fetch offset as replicated, so no offset is
+ * requested before the preceding records are durable. A slow partition skips the next round.
  *
- * <p>On its loop.
+ * <p>Confined to its loop.
  */
 final class ReplicaFetcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
 
-    /** How long a round waits for its slowest partition before the others go on. */
+    /** How long a round waits for its slowest partition before the others continue. */
     private static final long ROUND_MS = 50;
 
     private static final long RETRY_MS = 50;
@@ -48,7 +47,7 @@ final class ReplicaFetcher {
     private final ReplicationThrottle throttle;
     private final Map<PartitionId, Followed> followed = new HashMap<>();
 
-    // Those of them that can take more, and what of that the leader has not been told.
+    // The partitions that are ready for more data, and the changes not yet sent to the leader.
     private final Map<PartitionId, Wanted> wanted = new LinkedHashMap<>();
     private Map<PartitionId, Wanted> changed = new LinkedHashMap<>();
     private Set<PartitionId> paused = new HashSet<>();
@@ -62,10 +61,10 @@ final class ReplicaFetcher {
         final Partition partition;
         final int leaderEpoch;
 
-        // The leader's, as it was told last.
+        // The leader's last reported high watermark.
         long highWatermark = Long.MAX_VALUE;
 
-        // What comes before it is true answers a question of an earlier epoch.
+        // Until this is true, any response belongs to a request of an earlier epoch.
         boolean isAsked;
 
         Followed(Partition partition, int leaderEpoch) {
@@ -75,8 +74,8 @@ final class ReplicaFetcher {
     }
 
     /**
-     * @param leader for people
-     * @param loop of the partitions that are added
+     * @param leader a name for log messages
+     * @param loop the loop of the partitions that will be added
      */
     ReplicaFetcher(String leader, LeaderSource source, Loop loop, ReplicationThrottle throttle) {
         this.throttle = throttle;
@@ -116,7 +115,7 @@ final class ReplicaFetcher {
         paused.remove(id);
     }
 
-    /** At once, or when what was fetched before is paid for; see {@link ReplicationThrottle}. */
+    /** Adds the partition to the next fetch as soon as the {@link ReplicationThrottle} allows. */
     private void wantInTime(Followed each, ReplicaPosition next) {
         long waitMs = isThrottled(each, next) ? throttle.waitMsAsFollower() : 0;
         if (waitMs == 0) {
@@ -139,7 +138,7 @@ final class ReplicaFetcher {
                 id.topicId(), id.partition(), next.fetchOffset(), each.highWatermark);
     }
 
-    /** Leaves the partition alone: it is busy, or follows no longer. */
+    /** Omits the partition from fetches, because it is busy or no longer a follower. */
     private boolean pause(PartitionId id) {
         boolean wasWanted = wanted.remove(id) != null;
         if (wasWanted) {
@@ -235,7 +234,7 @@ final class ReplicaFetcher {
         switch (result) {
             case UpTo upTo -> wantInTime(each, upTo.next());
             case TryLater later -> loop.schedule(RETRY_MS, () -> wantAgain(each, later.next()));
-            // The partition knows best: it says follow again when it does.
+            // The partition registers again when it resumes following.
             case NotFollowing _ -> remove(each.partition.id());
             case Broken broken -> {
                 LOG.error("stopped replicating {}: {}", each.partition.id(), broken.why());

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fetchers of one loop's partitions, one for each leader that these follow. A leader that has
- * registered again may be at another address, so it gets another fetcher.
+ * The fetchers of one loop's partitions, one per leader. A leader that has registered again may
+ * have a new address, so it gets a new fetcher.
  */
 final class ReplicaFetchers {
 
@@ -31,7 +31,7 @@ final class ReplicaFetchers {
     private record Running(NodeImage leader, ReplicaFetcher fetcher) {}
 
     /**
-     * @param loop of the partitions, where the fetchers run too
+     * @param loop the partitions' loop, which also runs the fetchers
      */
     ReplicaFetchers(
             Loop loop, Function<NodeImage, LeaderSource> sources, ReplicationThrottle throttle) {
@@ -40,7 +40,7 @@ final class ReplicaFetchers {
         this.sources = sources;
     }
 
-    /** From now on, and until the next word, the partition follows that broker in that epoch. */
+    /** Makes the partition follow that broker in that epoch, replacing any earlier assignment. */
     void follow(Partition partition, int leaderId, int leaderEpoch) {
         loop.execute(() -> {
             stop(partition);
@@ -52,7 +52,7 @@ final class ReplicaFetchers {
         });
     }
 
-    /** The partition follows no leader. */
+    /** Stops fetching for the partition. */
     void unfollow(Partition partition) {
         loop.execute(() -> stop(partition));
     }
@@ -69,7 +69,10 @@ final class ReplicaFetchers {
         }
     }
 
-    /** Nodes may have come back at another address. Any thread, with ever newer images. */
+    /**
+     * Applies a new image, in which nodes may have a new address. Thread-safe; images must be in
+     * order.
+     */
     void follow(MetadataImage next) {
         loop.execute(() -> {
             image = next;
@@ -108,7 +111,7 @@ final class ReplicaFetchers {
         }
     }
 
-    /** Null while the leader's address is not known. */
+    /** Null while the leader's address is unknown. */
     private @Nullable ReplicaFetcher fetcher(int leaderId) {
         Running known = running.get(leaderId);
         if (known != null) {

@@ -1,6 +1,7 @@
 /**
- * The shells that tie this broker to others: they wait, retry and connect. What they carry is
- * decided elsewhere; how it travels is behind ports that {@code api} implements.
+ * The replica fetchers that connect this broker to others and handle waiting, retries and
+ * reconnection. Decisions about the data are made elsewhere, and the transport is behind ports that
+ * {@code api} implements.
  */
 @NullMarked
 package io.taffrail.broker.link;

@@ -2,15 +2,15 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the wait for replicas when a producer's timeout expires, with one timer for the partition.
- * With acks=1 the timeout does not count, as in Kafka: clients send any value there. On the
- * partition's loop.
+ * Fails appends that are still waiting for replication when the producer's timeout expires, using
+ * one timer per partition. As in Kafka, the timeout is ignored with acks=1, because clients send
+ * arbitrary values. Confined to the partition's loop.
  */
 final class AckTimeouts {
     private static final long NS_PER_MS = 1_000_000;
@@ -67,7 +67,7 @@ final class AckTimeouts {
 
     private Rejected timeout() {
         return new Rejected(
-                Rejection.REQUEST_TIMED_OUT,
+                ErrorCode.REQUEST_TIMED_OUT,
                 "the records were not replicated to all in-sync replicas of "
                         + id
                         + " within the producer's timeout");

@@ -1,8 +1,8 @@
 package io.taffrail.broker.partition;
 
-/** What a producer waits for before its append is answered: the request's {@code acks}. */
+/** The request's {@code acks}: what must happen before an append is acknowledged. */
 public enum Acks {
-    /** 0: the producer reads no answer, and the next request is not held up. */
+    /** 0: the producer expects no response, and the next request is not delayed. */
     NONE,
     /** 1: the records are on the leader's disk, and readable where no other replica is in sync. */
     LEADER,

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that many may ask for and that is done once for all who ask meanwhile: a loop that is slow
- * with it would otherwise gather one task for each request. Any thread.
+ * Shares one execution of a task among all callers that request it while it runs. Otherwise a slow
+ * loop would accumulate one task per request. Thread-safe.
  */
 public final class CoalescedWork<T> {
 
@@ -15,7 +15,7 @@ public final class CoalescedWork<T> {
             new AtomicReference<>();
 
     /**
-     * @param begin begins the work; called only when none is under way
+     * @param begin starts the work; called only if none is in progress
      */
     public CompletableFuture<T> join(Supplier<CompletableFuture<T>> begin) {
         var mine = new CompletableFuture<T>();
@@ -25,7 +25,7 @@ public final class CoalescedWork<T> {
         }
         begin.get()
                 .whenComplete((result, failure) -> {
-                    // First, so that a request that follows from the outcome starts new work.
+                    // Clear first, so that a request triggered by the result starts new work.
                     underWay.set(null);
                     if (failure == null) {
                         mine.complete(result);

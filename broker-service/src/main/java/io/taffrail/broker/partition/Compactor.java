@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the logs of a broker, the dirtiest first, on threads of its own. A log that cannot be
- * compacted is left for a while, and the others go on.
+ * Compacts a broker's logs on dedicated threads, dirtiest first. A log that fails to compact is
+ * skipped for a while, and the others continue.
  */
 public final class Compactor implements AutoCloseable {
 
@@ -42,14 +42,14 @@ public final class Compactor implements AutoCloseable {
     private final CompactorRecord record = new CompactorRecord();
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    // Under the lock of this object.
+    // Guarded by this.
     private final List<Thread> threads = new ArrayList<>();
     private final Map<PartitionId, Long> notBeforeMs = new HashMap<>();
     private boolean isTold;
 
     private volatile CompactorSettings settings;
 
-    /** The broker stops, and with it what a compaction waits for. */
+    /** Aborts a waiting compaction because the broker is stopping. */
     private static final class StoppingException extends Exception {
         private static final long serialVersionUID = 1L;
     }
@@ -63,7 +63,7 @@ public final class Compactor implements AutoCloseable {
         follow(settings);
     }
 
-    /** Goes by these settings from now on. Any thread. */
+    /** Applies new settings. Thread-safe. */
     public synchronized void follow(CompactorSettings next) {
         settings = next;
         rate.limit(next.bytesPerS());
@@ -78,7 +78,9 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
-    /** After an upgrade from a build that compacted nothing, an operator has the last word. */
+    /**
+     * After an upgrade from a version without compaction, an operator must enable it explicitly.
+     */
     private void tellWhatIsMissing(CompactorSettings now) {
         boolean isToTell =
                 !now.isAllowed()
@@ -109,14 +111,16 @@ public final class Compactor implements AutoCloseable {
                 }
             }
         } catch (StoppingException e) {
-            // The logs close; what was half done is removed by the next start.
+            // The logs are closing; the next start removes partial output.
         } catch (Throwable e) {
             record.threadDied();
             LOG.error("a compaction thread died of an unexpected error: restart the broker", e);
         }
     }
 
-    /** In steps, so that a shorter backoff need not wait for the end of a longer one. */
+    /**
+     * Sleeps in steps, so that a shorter backoff takes effect before the longer one has elapsed.
+     */
     private void rest() {
         long restedMs = 0;
         do {
@@ -137,7 +141,7 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
-    /** The dirtiest log that no other thread has; it is this thread's from now on. */
+    /** Claims the dirtiest log that no other thread is compacting. */
     private @Nullable Due choose() throws StoppingException {
         var due = new ArrayList<Due>();
         for (Partition partition : partitions.get()) {
@@ -181,7 +185,7 @@ public final class Compactor implements AutoCloseable {
                 record.ended(compaction, (clock.nanoTime() - beganNs) / 1_000_000);
             }
         } catch (IOException | RuntimeException e) {
-            // A repair begins now, and may bring back values that are to be compacted again.
+            // Damage triggers a repair, which may restore values that must be compacted again.
             boolean isDamage = e instanceof DamagedLogException;
             untilMs = clock.nowMs() + (isDamage ? settings.backoffMs() : RETRY_FAILED_MS);
             record.failed();
@@ -193,7 +197,7 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
-    /** False when the log was cut or shortened meanwhile. */
+    /** Returns false if the log was truncated or lost segments in the meantime. */
     private boolean work(PartitionCompaction partition, LogCompaction compaction)
             throws IOException, StoppingException {
         long moved = 0;
@@ -214,7 +218,10 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
-    /** Never interrupted, since that would close the files that other threads read. */
+    /**
+     * Polls instead of being interrupted, because an interrupt would close files that other threads
+     * read.
+     */
     private <T> @Nullable T await(CompletableFuture<@Nullable T> answer)
             throws IOException, StoppingException {
         while (!isClosing(0)) {
@@ -234,7 +241,7 @@ public final class Compactor implements AutoCloseable {
         throw new StoppingException();
     }
 
-    /** Ends when no thread reads a log any more, so that these can be closed. */
+    /** Returns when no thread reads a log any more, so that the logs can be closed. */
     @Override
     public void close() {
         closing.countDown();

@@ -3,7 +3,7 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.storage.compact.CompactorActivity;
 import io.taffrail.broker.storage.compact.LogCompaction;
 
-/** Adds up what the threads of a {@link Compactor} do. Any thread. */
+/** Accumulates the statistics of the {@link Compactor} threads. Thread-safe. */
 final class CompactorRecord {
 
     private CompactorActivity all = new CompactorActivity(0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 0);

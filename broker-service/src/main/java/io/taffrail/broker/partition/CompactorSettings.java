@@ -7,21 +7,20 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 
 /**
- * How a broker compacts, as of the newest metadata.
- *
+ * The broker's compaction settings, from the latest metadata.
  * @param isAllowed whether every broker can replicate a compacted log
- * @param threads how many logs at the same time; 0 for none
- * @param backoffMs between two looks, when nothing was found
- * @param limits of one compaction
- * @param bytesPerS what all of them together may read and write
+ * @param threads the number of logs compacted concurrently; 0 disables compaction
+ * @param backoffMs the pause after a check that found nothing to compact
+ * @param limits the limits of one compaction
+ * @param bytesPerS the combined read and write rate of all compactions
  */
 public record CompactorSettings(
         boolean isAllowed, int threads, long backoffMs, CompactionLimits limits, long bytesPerS) {
 
-    /** The keys of all compactions take at most this part of the heap. */
+    /** The key maps of all compactions together use at most the heap size divided by this. */
     private static final int HEAP_PART = 8;
 
-    /** None, as long as a broker may be there that does not know what a compacted log is. */
+    /** Compaction is disabled while any broker may lack support for compacted logs. */
     public static CompactorSettings of(MetadataImage image, EffectiveConfigs configs) {
         boolean isAllowed = image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.COMPACTED_LOGS;
         boolean isOn = isAllowed && configs.brokerBoolean(CleanerConfigs.ENABLE);

@@ -53,13 +53,13 @@ final class DiskUsage {
         }
     }
 
-    /** A raised limit counts as used, so that warnings come before producers are rejected. */
+    /** A raised limit counts as used space, so that warnings come before producers are rejected. */
     private static long usableBytes(LogDirectory directory) {
         long withheldBytes = directory.volume().space().withheldBytes();
         return Math.max(0, directory.path().toFile().getUsableSpace() - withheldBytes);
     }
 
-    /** The directories' disks, without a look at any log; for metrics. */
+    /** The disk usage of each directory, without reading any log; for metrics. */
     List<DirectoryUse> disks() {
         var disks = new ArrayList<DirectoryUse>();
         for (LogDirectory directory : dirs.directories()) {

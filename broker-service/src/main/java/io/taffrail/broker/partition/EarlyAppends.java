@@ -8,16 +8,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Appends that are here before the news that this broker leads. Who led before tells its clients at
- * once where the new leader is (KIP-951), so they may come first; refused, they would wait for
- * their retry. So the controller is asked for news before an append is refused for want of the
- * lead.
+ * Holds appends that arrive before this broker has learned that it is the leader. The previous
+ * leader redirects its clients immediately (KIP-951), so they can arrive before the metadata, and a
+ * rejection would cost them a retry backoff. The broker therefore refreshes its metadata before it
+ * rejects an append for not being the leader.
  *
- * <p>On the partition's loop.
+ * <p>Confined to the partition's loop.
  */
 final class EarlyAppends {
 
-    /** As a producer waits before it tries again; one that is wrong loses no more. */
+    /** Matches a producer's retry backoff, so a misdirected producer loses no more than that. */
     private static final long ASK_MS_MAX = 100;
 
     private final Supplier<CompletableFuture<Boolean>> news;
@@ -28,8 +28,8 @@ final class EarlyAppends {
     private boolean isHeard;
 
     /**
-     * @param news completes when the partitions have been told what there is
-     * @param onHeard given what was held, in its order
+     * @param news refreshes the metadata; completes when it has been passed to the partitions
+     * @param onHeard receives the held appends, in order
      */
     EarlyAppends(
             Supplier<CompletableFuture<Boolean>> news,
@@ -40,12 +40,14 @@ final class EarlyAppends {
         this.onHeard = onHeard;
     }
 
-    /** Whether appends wait for an answer: what comes now comes after them. */
+    /** Whether appends are waiting for a refresh; new appends must queue behind them. */
     boolean isAwaited() {
         return !held.isEmpty();
     }
 
-    /** Whether these are the ones that waited, and what can be known is known. */
+    /**
+     * Whether the current appends are the held ones, for which the refresh has already been tried.
+     */
     boolean isHeard() {
         return isHeard;
     }

@@ -2,18 +2,18 @@ package io.taffrail.broker.partition;
 
 import io.taffrail.broker.replication.ReplicaPosition;
 
-/** What became of a leader's answer, and so when the follower asks again. */
+/** The result of applying a leader's response, which determines when the follower fetches again. */
 public sealed interface FollowResult {
 
-    /** It is on the disk; go on from there. */
+    /** The response is on disk; continue from this position. */
     record UpTo(ReplicaPosition next) implements FollowResult {}
 
-    /** It could not be used: ask again from there, after a while. */
+    /** The response could not be used; retry from this position after a delay. */
     record TryLater(ReplicaPosition next, String why) implements FollowResult {}
 
-    /** This broker does not follow in that epoch: not yet, or no longer. */
+    /** This broker is not yet, or no longer, a follower in that epoch. */
     record NotFollowing() implements FollowResult {}
 
-    /** The log cannot be written any more. */
+    /** The log is no longer writable. */
     record Broken(String why) implements FollowResult {}
 }

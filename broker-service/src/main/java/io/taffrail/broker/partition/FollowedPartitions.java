@@ -1,11 +1,14 @@
 package io.taffrail.broker.partition;
 
-/** Told which partitions this broker follows, and whom; fetches for them. Any thread. */
+/**
+ * Fetches for the partitions that this broker follows, and is notified of their leaders.
+ * Thread-safe.
+ */
 public interface FollowedPartitions {
 
-    /** From now on, and until the next word, the partition follows that broker in that epoch. */
+    /** Makes the partition follow that broker in that epoch, replacing any earlier assignment. */
     void follow(Partition partition, int leaderId, int leaderEpoch);
 
-    /** The partition follows no leader. */
+    /** Stops fetching for the partition. */
     void unfollow(Partition partition);
 }

@@ -11,7 +11,7 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.disk.DiskFullException;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.ExpiryMark;
 import java.io.IOException;
@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a leader's answers into a follower's log: appends what comes next, cuts off what the leader
- * never had, and says where to go on when all of it is on the disk. On the partition's loop.
+ * Applies a leader's responses to a follower's log: appends new batches, truncates diverging
+ * records, and reports the next fetch position when everything is on disk. Confined to the
+ * partition's loop.
  */
 final class FollowerAppends {
 
@@ -46,7 +47,7 @@ final class FollowerAppends {
     // Written by the loop, read by any thread.
     private volatile @Nullable ReplicaLag lag;
 
-    /** Decides about a truncation below the high watermark. */
+    /** Decides whether the log may be truncated below the high watermark. */
     interface CommittedRecords {
         /**
          * @param fromOffset where the logs diverge, which can be below the log start offset
@@ -55,13 +56,13 @@ final class FollowerAppends {
         boolean mayDrop(long fromOffset, long highWatermark, boolean mayBeCompacted)
                 throws IOException;
 
-        /** The same where they are damaged here, and the leader has them. */
+        /** The same decision for records that are damaged locally but exist on the leader. */
         default boolean mayDropDamaged() {
             return true;
         }
     }
 
-    /** A caller that is told how far the log goes, once that much of it is on the disk. */
+    /** A caller that receives the log's position once the log is durable up to the end offset. */
     private record Waiting(
             long endOffset,
             Function<ReplicaPosition, FollowResult> telling,
@@ -80,32 +81,32 @@ final class FollowerAppends {
         this.traffic = traffic;
     }
 
-    /** What the leader has said to be replicated, as far as it is here. */
+    /** The leader's high watermark, capped at the local log end offset. */
     long highWatermark() {
         return highWatermark;
     }
 
-    /** Begins to follow, with what was known before. */
+    /** Starts following, from the last known high watermark. */
     void begin(long knownHighWatermark, int newLeader) {
         isFreshCopy &= newLeader == leader;
         leader = newLeader;
         highWatermark = knownHighWatermark;
     }
 
-    /** How far it is behind its leader; null before an answer, and without a leader. */
+    /** The lag behind the leader; null without a leader and before the first response. */
     @Nullable ReplicaLag lag() {
         return lag;
     }
 
-    /** Follows no longer. */
+    /** Stops following. */
     void end() {
         lag = null;
         finish(new NotFollowing());
     }
 
     /**
-     * Completes {@code done} with where the log ends, when that is durable. A leader counts what is
-     * asked for as replicated, so no position is told before.
+     * Completes {@code done} with the log's end position once it is durable. The leader treats a
+     * fetch offset as replicated, so no position is reported earlier.
      */
     void tell(PartitionLog log, CompletableFuture<FollowResult> done) {
         finish(new NotFollowing());
@@ -134,9 +135,9 @@ final class FollowerAppends {
                 view.endOffset(), view.leaderEpochs().latest(), view.logStartOffset());
     }
 
-    /** Completes {@code done} when the answer is dealt with and durable. */
+    /** Completes {@code done} when the response has been applied and is durable. */
     void take(PartitionLog log, LeaderAnswer answer, CompletableFuture<FollowResult> done) {
-        // One answer at a time: a new question ends the wait for the one before.
+        // Only one response is processed at a time: a new call ends the previous wait.
         finish(new NotFollowing());
         try {
             switch (answer) {
@@ -197,7 +198,7 @@ final class FollowerAppends {
                     // The leader's first batch may overlap records here, all of which are deleted.
                     restartAt(log, records.logStartOffset());
                 } else if (log.failure() == null
-                        && refused.rejected().reason() == Rejection.KAFKA_STORAGE_ERROR) {
+                        && refused.rejected().reason() == ErrorCode.KAFKA_STORAGE_ERROR) {
                     // Retention needs both offsets to free space.
                     followOffsets(log, records);
                 }
@@ -218,7 +219,7 @@ final class FollowerAppends {
         log.deleteRecordsBefore(Math.min(records.logStartOffset(), highWatermark));
     }
 
-    /** More of the log is durable. */
+    /** Called when more of the log is durable. */
     void onSynced(PartitionLog log) {
         Waiting now = waiting;
         if (now != null && isDurable(log, now.endOffset())) {
@@ -258,7 +259,7 @@ final class FollowerAppends {
                 leaders.endOffset());
         log.truncateTo(offset, clock.nowMs());
         if (log.view().endOffset() < Math.min(offset, highWatermark)) {
-            // It has met damage on the way, and must not stay eligible.
+            // The truncation found damage, so this replica must not remain eligible for election.
             var unused = committed.mayDropDamaged();
         }
         highWatermark = Math.min(highWatermark, log.view().endOffset());

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica fetcher asks of a partition that follows: where to go on, and to take what the
- * leader has answered. Any thread asks; answers come on the partition's loop.
+ * The replica fetcher's interface to a follower partition: returns the fetch position and applies
+ * the leader's responses. Callable from any thread; results complete on the partition's loop.
  */
 final class Following {
 
@@ -23,10 +23,10 @@ final class Following {
     private final Runnable publish;
 
     /**
-     * @param log null while it has not been opened
-     * @param opener gives it, and opens it first where that has not happened
+     * @param log supplies null until the log is opened
+     * @param opener returns the log, opening it if necessary
      * @param follows whether the partition follows a leader of that epoch
-     * @param publish shows readers what there is now
+     * @param publish publishes the current view to readers
      */
     Following(
             Loop loop,
@@ -45,7 +45,7 @@ final class Following {
         this.publish = publish;
     }
 
-    /** Where replication goes on, once that is on the disk. */
+    /** Returns the next fetch position, once the log is durable up to it. */
     CompletableFuture<FollowResult> position(int leaderEpoch) {
         var done = new CompletableFuture<FollowResult>();
         loop.execute(() -> attempt(leaderEpoch, done));
@@ -66,7 +66,7 @@ final class Following {
         }
     }
 
-    /** Takes an answer in; completes when that is on the disk. */
+    /** Applies a response; completes when it is on disk. */
     CompletableFuture<FollowResult> take(int leaderEpoch, LeaderAnswer answer) {
         var done = new CompletableFuture<FollowResult>();
         loop.execute(() -> {

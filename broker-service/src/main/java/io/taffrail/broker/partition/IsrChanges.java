@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often the in-sync replicas of partitions that this broker leads became fewer or more,
- * as Kafka's brokers do. One thread follows the images; any thread reads.
+ * Counts the ISR shrinks and expansions of the partitions that this broker leads, as Kafka does.
+ * One thread applies images; any thread can read the counts.
  */
 public final class IsrChanges {
 
@@ -21,11 +21,11 @@ public final class IsrChanges {
         this.localId = localId;
     }
 
-    /** To be called with ever newer images, by one thread. */
+    /** Call from one thread, with images in order. */
     public void follow(MetadataImage next) {
         for (TopicImage topic : next.topics()) {
             TopicImage known = before.topic(topic.id());
-            // Images share what did not change, so that most topics cost one comparison.
+            // Images share unchanged topics, so most topics cost one reference comparison.
             if (known != null && known != topic) {
                 for (PartitionImage partition : topic.partitions()) {
                     count(known.partition(partition.partition()), partition);

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings what the leader sees of its followers before the controller, and the decision back. On the
- * partition's loop.
+ * Proposes ISR changes to the controller based on the followers' progress, and applies its
+ * decisions. Confined to the partition's loop.
  */
 final class IsrNegotiation {
 
@@ -26,11 +26,11 @@ final class IsrNegotiation {
     private final Loop loop;
     private final Consumer<LeaderState> onAdvanced;
 
-    // Read by others, to ask no longer for a leader that is gone.
+    // Read by other threads, to stop retrying proposals after the leadership has ended.
     private volatile int leaderEpoch = -1;
 
     /**
-     * @param onAdvanced called when requests that wait in that leadership may be complete
+     * @param onAdvanced called when pending requests of that leadership may be complete
      */
     IsrNegotiation(
             PartitionId id, PartitionPorts ports, Loop loop, Consumer<LeaderState> onAdvanced) {
@@ -40,9 +40,10 @@ final class IsrNegotiation {
         this.onAdvanced = onAdvanced;
     }
 
-    /** The controller has changed the partition under the same leader. */
+    /** Called when the controller has changed the partition but not its leader. */
     void onChanged(LeaderState state, PartitionImage image, int minInSyncReplicas) {
-        // The minimum first: a smaller ISR under the old one would commit what the ELR lacks.
+        // Update the minimum first: a smaller ISR under the old minimum would commit records that
+        // the ELR lacks.
         boolean advanced = state.onMinInSyncReplicas(minInSyncReplicas, ports.stopwatchMs());
         advanced |= state.onChanged(image, ports.stopwatchMs());
         if (advanced) {
@@ -51,7 +52,7 @@ final class IsrNegotiation {
         check(state);
     }
 
-    /** A follower of that registration has everything before the offset on its disk. */
+    /** Records that the follower, in that node epoch, has all records before the offset on disk. */
     void onFollowerFetch(LeaderState state, ReplicaRead read) {
         int replicaId = read.replicaId();
         if (state.onFollowerFetch(
@@ -67,7 +68,7 @@ final class IsrNegotiation {
         }
     }
 
-    /** Asks for other in-sync replicas if there should be others. */
+    /** Proposes an ISR change if one is needed. */
     void check(LeaderState state) {
         leaderEpoch = state.leaderEpoch();
         Proposal proposal = state.propose(ports.nodeEpoch().getAsLong(), ports.stopwatchMs());
@@ -88,9 +89,9 @@ final class IsrNegotiation {
     }
 
     /**
-     * What was decided counts when it comes with the image, which brings the settings that it was
-     * decided under: a smaller ISR under an older, lower minimum would acknowledge too much. Only
-     * that nothing will come is learned here.
+     * Handles only proposals that had no effect. An accepted change is applied when it arrives in
+     * the image, together with the settings it was decided under: a smaller ISR under an older,
+     * lower minimum would acknowledge too much.
      */
     private void onOutcome(LeaderState state, Proposal proposal, IsrProposals.Outcome outcome) {
         boolean isOver =
@@ -109,10 +110,8 @@ final class IsrNegotiation {
     }
 
     /**
-     * How far each follower is behind, by its id; empty where this broker does not lead. Any
-     * thread.
-     *
-     * @param role asked for on the loop
+     * The lag of each follower by broker ID; empty if this broker is not the leader. Thread-safe.
+     * @param role evaluated on the loop
      */
     CompletableFuture<Map<Integer, FollowerLag>> lags(Supplier<Role> role) {
         var lags = new CompletableFuture<Map<Integer, FollowerLag>>();
@@ -124,7 +123,7 @@ final class IsrNegotiation {
         return lags;
     }
 
-    /** This broker leads no longer. */
+    /** Called when this broker is no longer the leader. */
     void end() {
         leaderEpoch = -1;
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Asks the controller for other in-sync replicas. */
+/** Sends ISR change proposals to the controller. */
 public interface IsrProposals {
 
     /**
-     * Asks until there is an answer: a request that got none may still be granted.
-     *
-     * @param isWanted whether the leader still leads and waits; any thread
+     * Retries until there is a response, because a request without one may still have been
+     * accepted.
+     * @param isWanted whether the leader still awaits the outcome; called on any thread
      * @param onOutcome called once, on any thread
      */
     void propose(
@@ -21,13 +21,13 @@ public interface IsrProposals {
             BooleanSupplier isWanted,
             Consumer<Outcome> onOutcome);
 
-    /** What the controller says. */
+    /** The controller's response. */
     sealed interface Outcome {
 
-        /** The partition as it now is; not always as proposed. */
+        /** The partition's current state, which may differ from the proposal. */
         record Decided(int leaderEpoch, int partitionEpoch, List<Integer> isr) implements Outcome {}
 
-        /** Refused for good; a later proposal may be granted. */
+        /** This proposal is definitively rejected; a later one may be accepted. */
         record Refused(Rejected reason) implements Outcome {}
     }
 }

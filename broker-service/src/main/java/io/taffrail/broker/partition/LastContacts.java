@@ -8,19 +8,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When this broker last heard from the nodes that know the leaders: the controllers and its
- * followers. One reading for each broker and none for each partition: a fenced broker leads
- * nothing, so that a follower that knows it fetches nothing at all from it.
+ * Tracks this broker's last contact with the nodes that know the current leaders: the controllers
+ * and its followers. It keeps one timestamp per broker, not per partition: a fenced broker leads
+ * nothing, so a follower that knows of the fencing stops fetching from it entirely.
  *
- * <p>Time is counted in beats, so it stands still while the process does: a broker that was paused
- * has not listened meanwhile, and must not take that for silence. {@link #beat} belongs to one
- * thread; the rest is safe on any.
+ * <p>Time is counted in ticks, so it stops while the process is paused: a paused broker was not
+ * listening, and must not mistake the pause for lost contact. {@link #beat} is called by one
+ * thread; the other methods are thread-safe.
  */
 public final class LastContacts {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastContacts.class);
 
-    /** Between two looks of all leaders, of which there may be ten thousand. */
+    /** The interval between checks of all leader partitions, of which there may be ten thousand. */
     private static final long LOOK_MS = 500;
 
     private final long beatMs;
@@ -29,36 +29,36 @@ public final class LastContacts {
     private volatile long nowMs;
     private volatile long servedMs;
 
-    // Owned by the thread that beats.
+    // Owned by the ticking thread.
     private boolean wasPossible;
     private long lookedMs;
 
     /**
-     * @param beatMs the time between two beats
+     * @param beatMs the tick interval
      */
     public LastContacts(DeposedLeaderRule rule, long beatMs) {
         this.rule = rule;
         this.beatMs = beatMs;
     }
 
-    /** The controllers give leaderships away after another time from now on. */
+    /** Applies a change of the controllers' session timeout. */
     public void follow(DeposedLeaderRule newRule) {
         rule = newRule;
     }
 
-    /** A controller has answered that this broker may serve. */
+    /** Records a controller's confirmation that this broker may serve. */
     public void toldToServe() {
         servedMs = nowMs;
     }
 
-    /** That broker follows this one. */
+    /** Records a fetch from that follower. */
     public void fetchedBy(int replicaId) {
         fetchedMs.put(replicaId, nowMs);
     }
 
     /**
-     * @return whether each leader is to look whether it has been deposed: now and then while the
-     *     controllers are silent, and once when they are heard again
+     * @return whether each leader partition should check whether it has been deposed: periodically
+     * while the controllers are unreachable, and once when contact is restored
      */
     public boolean beat() {
         long now = nowMs + beatMs;
@@ -99,7 +99,7 @@ public final class LastContacts {
                                                 >= rule.followerSilenceMaxMs());
     }
 
-    /** Whether a leader with that ISR is likely to be none any more. */
+    /** Whether a leader with that ISR has probably been replaced. */
     boolean isLikelyDeposed(int leader, List<Integer> isr) {
         long now = nowMs;
         return rule.isLikely(

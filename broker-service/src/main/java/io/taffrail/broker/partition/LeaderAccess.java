@@ -9,9 +9,9 @@ sealed interface LeaderAccess {
 
     record Granted(LeaderState state, PartitionLog log) implements LeaderAccess {}
 
-    /** Another broker leads, or none, as far as this one has been told. */
+    /** According to the local metadata, another broker is the leader or there is none. */
     record NotLeading(Rejected refusal) implements LeaderAccess {}
 
-    /** It leads, and its log, its disk or the broker is in no state to serve. */
+    /** This broker is the leader, but the state of its log, disk or process prevents serving. */
     record Impaired(Rejected refusal) implements LeaderAccess {}
 }

@@ -4,13 +4,12 @@ import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.kernel.fault.Rejected;
 import java.nio.ByteBuffer;
 
-/** What a leader answered a follower for one partition. */
+/** The leader's fetch response for one partition. */
 public sealed interface LeaderAnswer {
 
     /**
-     * The logs agree, and this comes next.
-     *
-     * @param batches as they stand in the leader's log; empty when there is nothing new
+     * The logs match, and these batches come next.
+     * @param batches as stored in the leader's log; empty if there is nothing new
      */
     record Records(ByteBuffer batches, long highWatermark, long logStartOffset)
             implements LeaderAnswer {}
@@ -18,9 +17,9 @@ public sealed interface LeaderAnswer {
     /** The follower's last epoch ended earlier in the leader's log. */
     record Diverges(EpochEnd leaders) implements LeaderAnswer {}
 
-    /** The leader's log does not reach to where the follower wants to go on. */
+    /** The follower's fetch offset is outside the leader's log. */
     record OutOfRange(long logStartOffset) implements LeaderAnswer {}
 
-    /** It cannot be had now. */
+    /** The leader returned an error. */
     record Refused(Rejected reason) implements LeaderAnswer {}
 }

@@ -8,7 +8,7 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchHeader;
@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The appends of a partition, from their arrival to their answer: an append gathers with others of
- * the same turn of the loop, is written with them, and is answered when it is as safe as its
- * producer asks. Whether this broker leads is for {@link Lead} to say.
+ * Processes a partition's appends from arrival to response. The appends of one loop iteration are
+ * collected and written together, and each is acknowledged when it is as durable as its producer
+ * requires. {@link Lead} decides whether this broker is the leader.
  *
- * <p>On the partition's loop, but for {@link #add}.
+ * <p>Confined to the partition's loop, except for {@link #add}.
  */
 final class LeaderAppends {
 
@@ -44,17 +44,17 @@ final class LeaderAppends {
     private final SchemaWaits schemaWaits;
 
     /**
-     * Batches that found no log or too few replicas. The next ones of their producers must not
-     * overtake them.
+     * Batches that were rejected for an unavailable log or too few replicas. Later batches of the
+     * same producers must not overtake them.
      */
     private final List<AppendRequest> rejectedHeaders = new ArrayList<>();
 
     private List<PendingAppend> gathered = new ArrayList<>();
 
-    /** What appends meet at their partition. On the loop. */
+    /** The partition's leadership, as appends need it. Called on the loop. */
     interface Lead {
 
-        /** Opens the log where this broker leads and it is not open yet. */
+        /** Opens the log if this broker is the leader and the log is not open yet. */
         LeaderAccess access();
 
         /** See {@link LogUpkeep.Opener#defers}. */
@@ -71,7 +71,7 @@ final class LeaderAppends {
         /** Acknowledges the appends that are durable, if this broker still leads. */
         void acknowledge();
 
-        /** The log has grown. */
+        /** Called after a write to the log. */
         void onWritten(LeaderState state, PartitionLog log);
     }
 
@@ -92,7 +92,7 @@ final class LeaderAppends {
                 new SchemaWaits(loop, ports.schemas()::catchUp, this::append, this::refuse);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     void add(PendingAppend append) {
         loop.execute(() -> {
             gathered.add(append);
@@ -194,10 +194,13 @@ final class LeaderAppends {
         }
     }
 
-    /** Refuses what came to one that does not lead, unless it turns out that it does by now. */
+    /**
+     * Rejects appends sent to a non-leader, unless a metadata refresh shows that it has become the
+     * leader.
+     */
     private void refuseUnlessEarly(List<PendingAppend> batch, Rejected refusal) {
         boolean mayHelp =
-                refusal.reason() == Rejection.NOT_LEADER_OR_FOLLOWER && !earlyAppends.isHeard();
+                refusal.reason() == ErrorCode.NOT_LEADER_OR_FOLLOWER && !earlyAppends.isHeard();
         if (mayHelp) {
             earlyAppends.hold(batch);
         } else {
@@ -213,7 +216,10 @@ final class LeaderAppends {
         }
     }
 
-    /** All with one write, but for preconditions: they are judged when all before is written. */
+    /**
+     * Uses one write, except around preconditions: each is evaluated after all earlier appends are
+     * written.
+     */
     private void writeInTurn(LeaderState state, PartitionLog log, List<PendingAppend> batch) {
         int from = 0;
         for (int i = 0; i < batch.size(); i++) {
@@ -233,14 +239,17 @@ final class LeaderAppends {
         }
     }
 
-    /** Writes what may be written. What waits for a disk is answered by {@link #acknowledge}. */
+    /**
+     * Writes the admissible appends. Those that wait for a sync are completed by {@link
+     * #acknowledge}.
+     */
     private void write(LeaderState state, PartitionLog log, List<PendingAppend> asked) {
         List<PendingAppend> begun =
                 transactionStarts.isEmpty() ? asked : transactionStarts.letPass(asked);
         List<PendingAppend> batch = schemaWaits.isEmpty() ? begun : schemaWaits.letPass(begun);
         List<PendingAppend> admitted = admit(state, batch);
         List<AppendRequest> requests = new ArrayList<>(admitted.size());
-        // Asked before the write, which leaves nothing remaining of them.
+        // Read the sizes first, because the write consumes the buffers.
         int[] sizes = new int[admitted.size()];
         for (int i = 0; i < sizes.length; i++) {
             requests.add(admitted.get(i).request());
@@ -288,12 +297,12 @@ final class LeaderAppends {
                 && !schemaWaits.hasInformed(append);
     }
 
-    /** Refuses what needs more in-sync replicas than there are, before it is written. */
+    /** Rejects, before the write, appends that need more in-sync replicas than there are. */
     private List<PendingAppend> admit(LeaderState state, List<PendingAppend> batch) {
         if (state.hasEnoughInSync()) {
             return batch;
         }
-        Rejected tooFew = tooFew(Rejection.NOT_ENOUGH_REPLICAS, state);
+        Rejected tooFew = tooFew(ErrorCode.NOT_ENOUGH_REPLICAS, state);
         List<PendingAppend> admitted = new ArrayList<>(batch.size());
         for (PendingAppend append : batch) {
             if (append.acks() == Acks.ALL) {
@@ -307,7 +316,7 @@ final class LeaderAppends {
         return admitted;
     }
 
-    private Rejected tooFew(Rejection reason, LeaderState state) {
+    private Rejected tooFew(ErrorCode reason, LeaderState state) {
         return new Rejected(
                 reason,
                 "%s has %d in-sync replicas, but min.insync.replicas is %d"
@@ -321,7 +330,7 @@ final class LeaderAppends {
     void onIsrChanged(LeaderState state) {
         if (!state.hasEnoughInSync()) {
             onAllReplicas.failTransactional(
-                    tooFew(Rejection.NOT_ENOUGH_REPLICAS_AFTER_APPEND, state));
+                    tooFew(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, state));
         }
     }
 
@@ -344,10 +353,9 @@ final class LeaderAppends {
     }
 
     /**
-     * Answers what is safe by now.
-     *
-     * @param highWatermark the end of what every in-sync replica has durably
-     * @param durableOffset the end of what the leader has durably
+     * Acknowledges the appends that are durable enough.
+     * @param highWatermark the offset up to which every in-sync replica has synced
+     * @param durableOffset the offset up to which the leader has synced
      */
     void acknowledge(long highWatermark, long durableOffset) {
         backlog.onReplicated(highWatermark);
@@ -357,7 +365,9 @@ final class LeaderAppends {
         }
     }
 
-    /** Answers all that wait: whether what they appended survives is no longer ours to say. */
+    /**
+     * Fails all pending appends; this broker can no longer tell whether their records will survive.
+     */
     void failAll(Rejected reason) {
         rejectedHeaders.clear();
         transactionStarts.failAll(reason);

@@ -3,14 +3,14 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.partition.Role.Leader;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a leader answers no client though it was not told of another leader: the broker was paused,
- * or it is cut off. It changes neither the log nor the epoch, and followers are served all along.
- * On the partition's loop.
+ * Tracks whether a leader must reject clients although it knows of no new leader, because the
+ * broker was paused or is isolated. This changes neither the log nor the epoch, and followers are
+ * still served. Confined to the partition's loop.
  */
 final class LeaderDoubt {
 
@@ -25,15 +25,14 @@ final class LeaderDoubt {
         this.loop = loop;
     }
 
-    /** Whether it was found to be cut off when it looked last. */
+    /** Whether the last check found the leader isolated. */
     boolean isCutOff() {
         return isCutOff;
     }
 
     /**
-     * Looks at which nodes were heard.
-     *
-     * @return whether it is another answer than before
+     * Checks the last contacts with other nodes.
+     * @return whether the result has changed
      */
     boolean look(Role role) {
         boolean before = isCutOff;
@@ -45,14 +44,16 @@ final class LeaderDoubt {
         return ports.contacts().isLikelyDeposed(ports.localId(), state.isr());
     }
 
-    /** What is said to clients, who look for the leader and try again; null when all is well. */
+    /**
+     * The error that makes clients refresh their metadata and retry; null if the leader may serve.
+     */
     @Nullable Rejected refusal() {
         if (!ports.pauseDetector().isTrusted(loop)) {
             return PauseDetector.refusal(id);
         }
         return isCutOff
                 ? new Rejected(
-                        Rejection.NOT_LEADER_OR_FOLLOWER,
+                        ErrorCode.NOT_LEADER_OR_FOLLOWER,
                         "this broker has lost contact with the controllers and the in-sync followers of "
                                 + id
                                 + ": the leader has probably changed, so refresh metadata from another broker")

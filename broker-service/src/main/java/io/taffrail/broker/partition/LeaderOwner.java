@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What appends and deletions of records need from their partition. On its loop. */
+/** The partition state that appends and record deletions need. Confined to the partition's loop. */
 record LeaderOwner(
         PartitionParts parts,
         Supplier<Role> roles,

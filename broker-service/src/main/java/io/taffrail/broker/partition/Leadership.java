@@ -10,7 +10,7 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.runtime.Loop;
@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker does with a partition that it leads: it takes appends, tells clients what is
- * replicated, proposes the in-sync replicas, and serves no client while another broker may lead.
- * {@link FollowerAppends} is its counterpart. On the partition's loop, but for {@link #append}.
+ * The leader's side of a partition: accepts appends, acknowledges replicated records, proposes ISR
+ * changes, and rejects clients while another broker may be the leader. {@link FollowerAppends} is
+ * its counterpart. Confined to the partition's loop, except for {@link #append}.
  */
 final class Leadership implements LeaderAppends.Lead {
 
@@ -34,20 +34,20 @@ final class Leadership implements LeaderAppends.Lead {
     private final IsrNegotiation isr;
     private final boolean isQueueState;
 
-    /** The partition, which knows its role and has the log. */
+    /** The partition, which holds the role and the log. */
     interface Owner {
 
         Role role();
 
         @Nullable PartitionLog log();
 
-        /** Opens the log where this broker leads and it is not open yet. */
+        /** Opens the log if this broker is the leader and the log is not open yet. */
         LeaderAccess access();
 
         /** See {@link LogUpkeep.Opener#defers}. */
         boolean defers(Runnable retry);
 
-        /** Shows readers what there is now. */
+        /** Publishes the current view to readers. */
         void publish();
     }
 
@@ -68,7 +68,7 @@ final class Leadership implements LeaderAppends.Lead {
         this.isr = new IsrNegotiation(id, ports, loop, this::onAdvanced);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     void append(PendingAppend append) {
         if (isQueueState && append.request().origin() != AppendOrigin.COORDINATOR) {
             append.release().run();
@@ -76,7 +76,7 @@ final class Leadership implements LeaderAppends.Lead {
                     .accept(
                             new AppendResult.Refused(
                                     new Rejected(
-                                            Rejection.INVALID_TOPIC_EXCEPTION,
+                                            ErrorCode.INVALID_TOPIC_EXCEPTION,
                                             "only brokers can write to "
                                                     + QueueStateTopic.NAME
                                                     + ": use another topic")));
@@ -150,13 +150,16 @@ final class Leadership implements LeaderAppends.Lead {
         flush.onAppended(log);
     }
 
-    /** More of the log may be on the disk. */
+    /** Called when more of the log may be durable. */
     void onDurable(LeaderState state, PartitionLog log) {
         state.onLocalDurable(log.durableOffset(), ports.stopwatchMs());
         onAdvanced(state);
     }
 
-    /** Publishes, acknowledges and wakes, in this order: a client that is told can already read. */
+    /**
+     * Publishes, acknowledges and wakes, in this order, so that an acknowledged record is already
+     * readable.
+     */
     private void onAdvanced(LeaderState state) {
         PartitionLog log = owner.log();
         boolean isPresent = owner.role() instanceof Leader leader && leader.state() == state;
@@ -171,7 +174,7 @@ final class Leadership implements LeaderAppends.Lead {
             if (log.isSyncWaitingForSpace() && log.config().isSyncedBeforeAck()) {
                 appends.failAll(
                         new Rejected(
-                                Rejection.KAFKA_STORAGE_ERROR,
+                                ErrorCode.KAFKA_STORAGE_ERROR,
                                 "the disk of "
                                         + log.directory()
                                         + " is full: free some space, or reduce retention"));
@@ -193,14 +196,14 @@ final class Leadership implements LeaderAppends.Lead {
         deletions.failAll(reason);
     }
 
-    /** Other replicas or settings in the same epoch. */
+    /** Called when the replicas or settings change within the same leader epoch. */
     void onChanged(LeaderState state, PartitionImage image, int minInSyncReplicas) {
         isr.onChanged(state, image, minInSyncReplicas);
         appends.onIsrChanged(state);
         checkDeletions(state);
     }
 
-    /** A follower has everything before the offset on its disk. */
+    /** Records that a follower has all records before the offset on disk. */
     void onFollowerFetch(LeaderState state, ReplicaRead read) {
         if (doubt.isCutOff()) {
             checkDoubt();
@@ -209,7 +212,9 @@ final class Leadership implements LeaderAppends.Lead {
         checkDeletions(state);
     }
 
-    /** Looks whether another is likely to lead by now, and tells clients who wait. */
+    /**
+     * Checks whether this leader has probably been replaced, and if so fails the pending requests.
+     */
     void checkDoubt() {
         if (doubt.look(owner.role())) {
             Rejected cannot = doubt.refusal();
@@ -220,24 +225,24 @@ final class Leadership implements LeaderAppends.Lead {
         }
     }
 
-    /** Looks whether a follower has fallen behind. */
+    /** Checks whether a follower has fallen behind. */
     void checkIsr() {
         if (owner.role() instanceof Leader leader) {
             isr.check(leader.state());
         }
     }
 
-    /** Whether it was found to be cut off when it looked last. */
+    /** Whether the last check found the leader isolated. */
     boolean isCutOff() {
         return doubt.isCutOff();
     }
 
-    /** How far each follower is behind, by its id. Any thread; done on the loop. */
+    /** The lag of each follower by broker ID. Thread-safe; runs on the loop. */
     CompletableFuture<Map<Integer, FollowerLag>> followerLags() {
         return isr.lags(owner::role);
     }
 
-    /** The partition has another role now. */
+    /** Called when the partition's role has changed. */
     void onRole() {
         PartitionLog log = owner.log();
         if (log != null && owner.role() instanceof Leader leader) {
@@ -247,7 +252,7 @@ final class Leadership implements LeaderAppends.Lead {
         doubt.look(owner.role());
     }
 
-    /** What was begun in the epoch that ends is answered with the reason. */
+    /** Fails the pending requests of the ending epoch with the given reason. */
     void end(Rejected reason) {
         failAll(reason);
         isr.end();

@@ -9,7 +9,7 @@ import io.taffrail.protocol.records.StoredCompression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A topic's settings, as its logs want them. */
+/** Converts a topic's settings to a log configuration. */
 final class LogConfigs {
 
     private LogConfigs() {}
@@ -44,9 +44,9 @@ final class LogConfigs {
     }
 
     /**
-     * How many replicas must have a record before it is acknowledged. A leader may ask for more
-     * than the controllers elect by, and never for fewer: it would acknowledge what a replica lacks
-     * that they hold for eligible.
+     * The number of replicas that must have a record before it is acknowledged. A leader may
+     * require more than the minimum that the controllers use for elections, but never fewer: it
+     * would acknowledge records that an eligible replica lacks.
      */
     static int minInSync(EffectiveConfigs own, EffectiveConfigs ofCluster, String topic) {
         return Math.max(
@@ -68,7 +68,7 @@ final class LogConfigs {
             case "zstd" ->
                     new StoredCompression(
                             Compression.ZSTD, configs.topicInt(topic, "compression.zstd.level"));
-            // "producer": as it comes.
+            // "producer": keep the producer's compression.
             default -> null;
         };
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The logs of a node in its log directories, each directory with a sync thread of its own. */
+/** Stores a node's logs in its log directories, with one sync thread per directory. */
 public final class LogDirStore implements LogStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogDirStore.class);
@@ -53,7 +53,7 @@ public final class LogDirStore implements LogStore {
     private final Map<Loop, BatchValidator> validators = new ConcurrentHashMap<>();
     private final RecoverySummary recovered = new RecoverySummary();
 
-    /** Logs that are deleted when the sync has ended that holds their files. */
+    /** Logs that will be deleted when the sync that uses their files has finished. */
     private final Map<PartitionName, PartitionLog> leaving = new ConcurrentHashMap<>();
 
     /** Results of background recoveries, kept while their waiters run. */
@@ -376,17 +376,17 @@ public final class LogDirStore implements LogStore {
         directoryOf(stray).moves().adopt(stray, id.name(), id.topicId());
     }
 
-    /** What the directories hold besides the logs of replicas. Reads the disks; any thread. */
+    /** The contents of the directories that are not replica logs. Reads the disks; thread-safe. */
     public List<StrayLog> strays() {
         return dirs.directories().stream().flatMap(each -> each.strays().list().stream()).toList();
     }
 
-    /** The size of {@link #strays}, at the cost of one file lookup for each. Any thread. */
+    /** The size of {@link #strays}, at the cost of one file lookup for each. Thread-safe. */
     public int strayCount() {
         return dirs.directories().stream().mapToInt(each -> each.strays().count()).sum();
     }
 
-    /** Deletes one of {@link #strays}. Any thread. */
+    /** Deletes one of {@link #strays}. Thread-safe. */
     public void removeStray(StrayLog stray) throws IOException {
         directoryOf(stray).strays().remove(stray);
     }
@@ -406,23 +406,23 @@ public final class LogDirStore implements LogStore {
                 .toList();
     }
 
-    /** Whether the files of that partition are to be checked, because no clean stop closed them. */
+    /** Whether the partition's files need recovery because the last shutdown was unclean. */
     public boolean needsRecovery(PartitionId id) {
         LogDirectory holder = dirs.holderOf(id.name());
         return holder != null && !holder.wasClean();
     }
 
-    /** The ids by which the controller knows the directories that serve. */
+    /** The IDs by which the controller knows the online directories. */
     public List<UUID> directoryIds() {
         return doubts.directoryIds();
     }
 
-    /** What opening logs has found so far. */
+    /** A summary of the log recoveries so far. */
     public RecoverySummary recovered() {
         return recovered;
     }
 
-    /** The partitions of a directory, for taking them out of service with it. */
+    /** The partitions in a directory, which go offline with it. */
     public static List<PartitionId> partitionsOf(LogDirectory directory) {
         var ids = new ArrayList<PartitionId>();
         directory
@@ -432,7 +432,7 @@ public final class LogDirStore implements LogStore {
         return ids;
     }
 
-    /** Writes how far logs are durable, so that a start after a crash has less to read. */
+    /** Checkpoints the durable offsets, so that recovery after a crash has less to read. */
     public void checkpoint(ToLongFunction<PartitionName> highWatermarkOf) {
         doubts.checkpoint(() -> checkpointOffsets(highWatermarkOf));
     }
@@ -447,12 +447,12 @@ public final class LogDirStore implements LogStore {
         }
     }
 
-    /** Measures the disks and restores their reserves. Not on a partition's loop. */
+    /** Measures free space and restores the disks' reserves. Do not call on a partition's loop. */
     public void refreshSpace() {
         inEachDirectory(each -> each.volume().refreshSpace());
     }
 
-    /** Erases the records of deleted logs from the journals. Not on a partition's loop. */
+    /** Erases the records of deleted logs from the journals. Do not call on a partition's loop. */
     public void eraseDeleted() {
         inEachDirectory(each -> each.journal().erase());
     }
@@ -479,7 +479,7 @@ public final class LogDirStore implements LogStore {
         return dirs.directories().stream().anyMatch(each -> each.volume().space().isScarce());
     }
 
-    /** The directories that reject producers for lack of space. Any thread. */
+    /** The directories that reject producers for lack of space. Thread-safe. */
     public List<String> fullDirectories() {
         return dirs.directories().stream()
                 .filter(each -> each.volume().space().isLow())
@@ -487,7 +487,7 @@ public final class LogDirStore implements LogStore {
                 .toList();
     }
 
-    /** The directories' disks, without a look at any log; for metrics. */
+    /** The disk usage of each directory, without reading any log; for metrics. */
     public List<DirectoryUse> disks() {
         return usage.disks();
     }
@@ -507,14 +507,14 @@ public final class LogDirStore implements LogStore {
         return doubts.prepareShutdown();
     }
 
-    /** Ends the syncs, so that logs can be closed. Their loops must still run. */
+    /** Stops syncing, so that the logs can be closed. Their loops must still be running. */
     public void stopSyncing() {
         dirs.directories().forEach(each -> each.volume().space().beginShutdown());
         work.stop();
         commits.values().forEach(LogSyncs::close);
     }
 
-    /** Ends the use of the directories, after their logs have been closed. */
+    /** Closes the directories. Call after their logs have been closed. */
     public void close(ToLongFunction<PartitionName> highWatermarkOf) throws IOException {
         checkpoint(highWatermarkOf);
         dirs.close(highWatermarkOf);

@@ -8,7 +8,8 @@ import io.taffrail.kernel.runtime.Loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a log that a broker has: it is deleted only if the metadata proves that it was.
+ * What to do with a local log. It is deleted only if the metadata proves that it was deleted or
+ * reassigned.
  */
 sealed interface LogFate {
 
@@ -19,8 +20,7 @@ sealed interface LogFate {
     record SetAside(String why) implements LogFate {}
 
     /**
-     * On the log's loop.
-     *
+     * Call on the log's loop.
      * @param open the log, if it is open
      */
     default void apply(LogStore store, PartitionId id, @Nullable PartitionLog open, Loop loop) {

@@ -7,12 +7,12 @@ import io.taffrail.kernel.runtime.Loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a log is synced. With {@code flush.messages} 1, at once, for acknowledgements wait
- * for it; otherwise when that many records are unsynced, or when the oldest of them has been for
- * {@code flush.ms}, whichever comes first. A new log start offset is always synced at once. {@link
- * Partition#maintain} syncs what is left.
+ * Decides when a log is synced. With {@code flush.messages} set to 1 it syncs immediately, because
+ * acknowledgements wait for it. Otherwise it syncs when that many records are unsynced or the
+ * oldest has been unsynced for {@code flush.ms}, whichever comes first. A new log start offset is
+ * always synced immediately. {@link Partition#maintain} syncs the remainder.
  *
- * <p>On the partition's loop.
+ * <p>Confined to the partition's loop.
  */
 final class LogFlush {
 
@@ -30,7 +30,7 @@ final class LogFlush {
         this.onSynced = onSynced;
     }
 
-    /** To be called when the log has grown or its start offset has moved. */
+    /** Call when the log has grown or its start offset has moved. */
     void onAppended(PartitionLog log) {
         LogView view = log.view();
         LogConfig config = log.config();
@@ -43,7 +43,7 @@ final class LogFlush {
         }
     }
 
-    /** Syncs what is not durable; what is appended meanwhile is seen to afterwards. */
+    /** Syncs the log if it is dirty. Appends made during the sync are handled afterwards. */
     void now(PartitionLog log) {
         cancel();
         if (log.isDirty()) {
@@ -51,7 +51,7 @@ final class LogFlush {
         }
     }
 
-    /** An acknowledgement may wait for what was written while the disk was at work. */
+    /** Acknowledgements may be waiting for records that were written during the sync. */
     private void afterSync(PartitionLog log) {
         onSynced.run();
         if (log.isSyncWaitingForSpace()) {

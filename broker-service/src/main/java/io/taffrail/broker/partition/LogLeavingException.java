@@ -2,7 +2,10 @@ package io.taffrail.broker.partition;
 
 import java.io.IOException;
 
-/** The log that was here under that name before is not gone yet, which is a matter of a sync. */
+/**
+ * The previous log with this name has not been deleted yet; the deletion waits for a sync to
+ * finish.
+ */
 final class LogLeavingException extends IOException {
 
     private static final long serialVersionUID = 1L;

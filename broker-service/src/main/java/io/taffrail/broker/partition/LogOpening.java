@@ -5,7 +5,7 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens a partition's log, with what the last checkpoint knew of it, and says why it cannot be
- * opened. On the partition's loop.
+ * Opens a partition's log with its checkpointed state, and converts failures to errors for clients.
+ * Confined to the partition's loop.
  */
 final class LogOpening {
 
@@ -30,7 +30,7 @@ final class LogOpening {
     private String toldWhy = "";
     private boolean isOver;
 
-    /** Something that opens the log. */
+    /** An action that opens the log. */
     interface Attempt {
         void run() throws IOException;
     }
@@ -60,7 +60,8 @@ final class LogOpening {
             throw new IOException(id + " is closed");
         }
         PartitionLog log = store.open(id, isNewHere, config, loop);
-        // Only restored metadata is behind a log. Its epochs must not be used a second time.
+        // A log is ahead of the metadata only if the metadata was restored. Its epochs must not be
+        // reused.
         if (leaderEpoch >= 0
                 && log.view().leaderEpochs().latest() > leaderEpoch
                 && store.reportsReplicas()) {
@@ -71,10 +72,9 @@ final class LogOpening {
     }
 
     /**
-     * Has a follower do what it needs the log for, as often as it takes while what is in its way
-     * goes by itself. On the loop.
-     *
-     * @param onBroken told when it will not
+     * Runs a follower's action that needs the log, retrying while the failure is transient. Call on
+     * the loop.
+     * @param onBroken called if the failure is not transient
      */
     void attempt(Attempt work, Consumer<FollowResult> onBroken) {
         try {
@@ -82,7 +82,7 @@ final class LogOpening {
         } catch (LogLeavingException e) {
             loop.schedule(RETRY_LEAVING_MS, () -> attempt(work, onBroken));
         } catch (LogInDoubtException e) {
-            // It follows again when the doubt is resolved.
+            // The partition resumes following when the doubt is resolved.
             onBroken.accept(new FollowResult.NotFollowing());
         } catch (DiskFullException e) {
             refusal(e);
@@ -92,7 +92,7 @@ final class LogOpening {
         }
     }
 
-    /** What is known to be replicated: by the last view, or else by the last checkpoint. */
+    /** The high watermark of the previous view or, without one, of the last checkpoint. */
     long knownHighWatermark(@Nullable PartitionView before, LogView log) {
         long known = before == null ? store.checkpointedHighWatermark(id) : before.highWatermark();
         return Math.clamp(known, log.logStartOffset(), log.endOffset());
@@ -104,18 +104,18 @@ final class LogOpening {
                 !(e instanceof LogLeavingException || e instanceof LogInDoubtException)
                         && !why.equals(toldWhy);
         if (isWorthTelling) {
-            // Once for each reason: producers try again many times in a second.
+            // Log each reason once, because producers retry many times per second.
             toldWhy = why;
             LOG.error("cannot open the log of {}", id, e);
         }
         return new Rejected(
                 e instanceof LogInDoubtException
-                        ? Rejection.NOT_LEADER_OR_FOLLOWER
-                        : Rejection.KAFKA_STORAGE_ERROR,
+                        ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+                        : ErrorCode.KAFKA_STORAGE_ERROR,
                 "the log of " + id + " cannot be opened: " + why);
     }
 
-    /** The partition ends here; its log is not opened again. */
+    /** Prevents the log from being opened again, because the partition is closed or removed. */
     void end() {
         isOver = true;
     }

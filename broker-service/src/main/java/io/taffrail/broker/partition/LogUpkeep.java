@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The work that time brings to a log: retention, rolling, late syncs. On the partition's loop. */
+/**
+ * Time-based log maintenance: retention, segment rolling and deferred syncs. Confined to the
+ * partition's loop.
+ */
 final class LogUpkeep {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogUpkeep.class);
@@ -33,9 +36,9 @@ final class LogUpkeep {
     }
 
     /**
-     * @param log null while it has not been opened
-     * @param opener gives it, and opens it first where that has not happened
-     * @param publish tells readers what there is now, and gives it
+     * @param log supplies null until the log is opened
+     * @param opener returns the log, opening it if necessary
+     * @param publish publishes the current view to readers and returns it
      */
     LogUpkeep(
             PartitionId id,
@@ -55,8 +58,8 @@ final class LogUpkeep {
     }
 
     /**
-     * Deletes what retention no longer keeps, and tidies. A log that is not open is opened when its
-     * files say that it has too much.
+     * Applies retention and routine cleanup. A closed log is opened if its files exceed the
+     * retention limits.
      */
     void maintain(LogConfig config, long producerExpirationMs) {
         try {
@@ -76,7 +79,7 @@ final class LogUpkeep {
         keep(opened -> opened.maintain(highWatermark, producerExpirationMs, ports.clock().nowMs()));
     }
 
-    /** What an open log needs more often than retention. */
+    /** The cleanup that an open log needs more often than retention. */
     void tidy(long producerExpirationMs) {
         keep(opened -> opened.tidy(producerExpirationMs, ports.clock().nowMs()));
     }
@@ -94,7 +97,7 @@ final class LogUpkeep {
         afterChange();
     }
 
-    /** Segments have come or gone: makes that durable, and shows it. */
+    /** Syncs the log and publishes a new view after segments were added or removed. */
     void afterChange() {
         PartitionLog opened = log.get();
         if (opened != null) {

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Asks a partition's log, which is opened for that if need be. Any thread; done on the loop. */
+/**
+ * Runs queries against a partition's log, opening it if necessary. Thread-safe; queries run on the
+ * loop.
+ */
 final class LogUse {
 
     private final Loop loop;
@@ -20,7 +23,7 @@ final class LogUse {
         this.publish = publish;
     }
 
-    /** What there is to see, for all who ask at the same time. */
+    /** The current view; concurrent callers share one query. */
     CompletableFuture<PartitionView> view() {
         return viewing.join(() -> ask(publish));
     }

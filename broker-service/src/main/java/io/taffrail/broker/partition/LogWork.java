@@ -112,7 +112,8 @@ public final class LogWork {
             try {
                 job.run();
             } catch (RuntimeException | Error bug) {
-                // The loop ends the broker. Here it would only leave the partition waiting.
+                // Rethrown on the loop, it shuts the broker down. Here it would only leave the
+                // partition waiting.
                 loop.execute(() -> {
                     throw bug;
                 });

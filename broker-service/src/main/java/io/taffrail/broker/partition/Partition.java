@@ -10,7 +10,7 @@ import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.broker.storage.producer.ActiveProducer;
 import io.taffrail.broker.storage.read.CompactionStanding;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
@@ -20,10 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition on this broker: its log, its role, and the requests that wait for it. Everything
- * happens on its loop; others post work to it and read {@link #view}.
+ * A partition on this broker: its log, its role and its pending requests. All state is confined to
+ * its loop; other threads submit tasks and read {@link #view}.
  *
- * <p>The log is opened when it is first needed.
+ * <p>The log is opened on first use.
  */
 public final class Partition {
 
@@ -95,54 +95,54 @@ public final class Partition {
         return id;
     }
 
-    /** The newest view, or null while the log has not been opened; safe on any thread. */
+    /** The latest view, or null until the log is opened. Thread-safe. */
     public @Nullable PartitionView view() {
         return published.view();
     }
 
-    /** The size of its log, which is not opened for this; safe on any thread. */
+    /** The size of the log, without opening it. Thread-safe. */
     public long sizeBytes() {
         PartitionView view = published.view();
         return view == null ? ports.store().closedSizeBytes(id) : view.log().sizeInBytes();
     }
 
-    /** What went in and out of the topic's partitions here; safe on any thread. */
+    /** The traffic of all local partitions of this topic. Thread-safe. */
     public TopicTraffic traffic() {
         return traffic;
     }
 
-    /** How far this follower is behind; null where it leads or knows nothing. Any thread. */
+    /** This follower's lag; null on the leader or if unknown. Thread-safe. */
     public @Nullable ReplicaLag replicaLag() {
         return following.lag();
     }
 
-    /** How far each follower is behind, by its id; opens no log. Any thread; done on the loop. */
+    /** The lag of each follower by broker ID; opens no log. Thread-safe; runs on the loop. */
     public CompletableFuture<Map<Integer, FollowerLag>> followerLags() {
         return leading.followerLags();
     }
 
-    /** Where to wait for records to be replicated; safe on any thread. */
+    /** The fetches that wait for the high watermark to advance. Thread-safe. */
     public PendingFetches pendingFetches() {
         return published.consumers();
     }
 
-    /** Where followers wait for records to replicate; safe on any thread. */
+    /** The follower fetches that wait for new records. Thread-safe. */
     public PendingFetches pendingReplicaFetches() {
         return published.followers();
     }
 
-    /** Opens the log if that has not happened yet. Completes on the loop; any thread may ask. */
+    /** Opens the log if necessary. Thread-safe; completes on the loop. */
     public CompletableFuture<PartitionView> open() {
         PartitionView current = published.view();
         return current != null ? CompletableFuture.completedFuture(current) : use.view();
     }
 
-    /** Appends, in the order of the calls. Any thread; the answer comes on the loop. */
+    /** Appends in call order. Thread-safe; the result is delivered on the loop. */
     public void append(PendingAppend append) {
         leading.append(append);
     }
 
-    /** Takes the role that the controller gave. On the loop. */
+    /** Assumes the role that the controller assigned. Call on the loop. */
     void become(PartitionImage image, LogConfig newConfig, int newMinInSyncReplicas) {
         boolean isSameEpoch = assigned.leaderEpoch() == image.leaderEpoch();
         assigned = image;
@@ -155,10 +155,10 @@ public final class Partition {
         if (role instanceof Leader leader && isSameEpoch) {
             leading.onChanged(leader.state(), image, minInSyncReplicas);
         } else if (!isSameEpoch && !(role instanceof Offline)) {
-            // A failed disk does not heal by a change of leadership.
+            // A leader change does not bring a partition on a failed disk back online.
             leading.end(
                     new Rejected(
-                            Rejection.NOT_LEADER_OR_FOLLOWER,
+                            ErrorCode.NOT_LEADER_OR_FOLLOWER,
                             "the leader of %s changed in epoch %d"
                                     .formatted(id, image.leaderEpoch())));
             following.end();
@@ -168,13 +168,13 @@ public final class Partition {
         check.review();
     }
 
-    /** To be called once, when the partition is new. On the loop. */
+    /** Call once, on the loop, after creating the partition. */
     void begin() {
         announce();
         check.review();
     }
 
-    /** Says whom the partition follows now. */
+    /** Notifies the fetchers of the leader to follow, if any. */
     private void announce() {
         if (assigned.hasLeader() && isFollower()) {
             ports.followings().follow(this, assigned.leader(), assigned.leaderEpoch());
@@ -183,7 +183,7 @@ public final class Partition {
         }
     }
 
-    /** What the assignment makes of this broker, once there is a log to do it with. */
+    /** Derives the role from the assignment, if the log is open. */
     private void takeRole() {
         PartitionLog opened = log;
         if (opened == null) {
@@ -262,25 +262,26 @@ public final class Partition {
                 opened.view(), role, following.highWatermark(), leading.isCutOff());
     }
 
-    /** How far its log is compacted; null where there is nothing to tell. Any thread. */
+    /** The log's compaction status; null if it is not open or not compacted. Thread-safe. */
     public @Nullable CompactionStanding compaction() {
         return compacting.standing();
     }
 
-    /** What a compactor has to do with the partition. */
+    /** The compactor's interface to this partition. */
     public PartitionCompaction compacting() {
         return compacting;
     }
 
-    /** A reader could not read: damaged batches are fetched from another replica. Any thread. */
+    /**
+     * Reports a failed read, so that damaged batches are fetched from another replica. Thread-safe.
+     */
     public void onUnreadable(IOException met) {
         repair.onUnreadable(met);
     }
 
     /**
-     * A follower has everything before the offset on its disk. Any thread.
-     *
-     * @param leaderEpoch the epoch in which its log was found to agree with ours
+     * Records that a follower has all records before the offset on disk. Thread-safe.
+     * @param leaderEpoch the epoch in which its log was found to match the leader's
      */
     public void onFollowerFetch(int leaderEpoch, ReplicaRead read) {
         loop.execute(() -> {
@@ -290,17 +291,20 @@ public final class Partition {
         });
     }
 
-    /** What this broker does while it leads. On the loop. */
+    /** The leader's side of the partition. Call on the loop. */
     Leadership leading() {
         return leading;
     }
 
-    /** Where replication goes on, once that is on the disk; opens the log. Any thread. */
+    /** Opens the log and returns the next fetch position once it is durable. Thread-safe. */
     public CompletableFuture<FollowResult> replicaPosition(int leaderEpoch) {
         return replicating.position(leaderEpoch);
     }
 
-    /** Takes in what the leader of that epoch answered. Any thread; done when it is on the disk. */
+    /**
+     * Applies a response from the leader of that epoch. Thread-safe; completes when the data is on
+     * disk.
+     */
     public CompletableFuture<FollowResult> replicate(int leaderEpoch, LeaderAnswer answer) {
         return replicating.take(leaderEpoch, answer);
     }
@@ -313,7 +317,10 @@ public final class Partition {
         return assigned.leader() != ports.localId() && !(role instanceof Offline);
     }
 
-    /** Its disk has failed: everything is refused from now on. On the loop. */
+    /**
+     * Takes the partition offline after a disk failure; all later requests are rejected. Call on
+     * the loop.
+     */
     void goOffline(Rejected reason) {
         check.onDiskFailed();
         role = new Offline(reason);
@@ -325,16 +332,17 @@ public final class Partition {
         published.wakeAll();
     }
 
-    /** As {@link #deleteRecordsBefore(long, long)}, with the default timeout of Kafka's clients. */
+    /**
+     * Like {@link #deleteRecordsBefore(long, long)}, with the default timeout of Kafka's clients.
+     */
     public CompletableFuture<RecordsDeleted> deleteRecordsBefore(long offset) {
         return deleteRecordsBefore(offset, PendingDeletions.DEFAULT_TIMEOUT_MS);
     }
 
     /**
-     * Hides records before the offset, as DeleteRecords asks. Completes on the loop when all
+     * Advances the log start offset for a DeleteRecords request. Completes on the loop when all
      * in-sync replicas have the new log start offset on disk.
-     *
-     * @param offset at most the high watermark, or -1 for just that
+     * @param offset at most the high watermark, or -1 for the high watermark
      */
     public CompletableFuture<RecordsDeleted> deleteRecordsBefore(long offset, long timeoutMs) {
         var deleting = new CompletableFuture<RecordsDeleted>();
@@ -342,19 +350,19 @@ public final class Partition {
         return deleting;
     }
 
-    /** The idempotent producers that the log knows. Completes on the loop. */
+    /** The log's active idempotent producers. Completes on the loop. */
     public CompletableFuture<List<ActiveProducer>> activeProducers() {
         return use.ask(PartitionLog::activeProducers);
     }
 
-    /** Retention, also of a log that has not been used since the broker started. On the loop. */
+    /** Applies retention, even if the log has not been opened since startup. Call on the loop. */
     void maintain(long producerExpirationMs) {
         if (!(role instanceof Offline)) {
             upkeep.maintain(config, producerExpirationMs);
         }
     }
 
-    /** Late syncs, and files to remove. On the loop. */
+    /** Runs deferred syncs and file deletions. Call on the loop. */
     void tidy(long producerExpirationMs) {
         if (!(role instanceof Offline)) {
             upkeep.tidy(producerExpirationMs);
@@ -365,12 +373,12 @@ public final class Partition {
         return log != null;
     }
 
-    /** Everything of this partition is done there. */
+    /** The loop that owns this partition. */
     public Loop loop() {
         return loop;
     }
 
-    /** Ends the partition here; its log is left as a clean stop leaves it. On the loop. */
+    /** Stops the partition and closes its log cleanly. Call on the loop. */
     void close() {
         PartitionLog opened = end(id + " is closing on this broker");
         if (opened != null) {
@@ -378,7 +386,10 @@ public final class Partition {
         }
     }
 
-    /** Ends the partition here, for its topic is gone or its replica has moved. On the loop. */
+    /**
+     * Removes the partition because its topic was deleted or its replica was reassigned. Call on
+     * the loop.
+     */
     void remove(LogFate fate) {
         fate.apply(ports.store(), id, end(id + " is no longer on this broker"), loop);
     }
@@ -387,9 +398,9 @@ public final class Partition {
         return check;
     }
 
-    /** Lets go of the log, which is about to be replaced. On the loop. */
+    /** Releases the log, which is about to be replaced. Call on the loop. */
     void forgetLog() {
-        leading.end(new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, id + " gets a new log"));
+        leading.end(new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " gets a new log"));
         flush.cancel();
         role = new Unopened();
         log = null;
@@ -400,7 +411,7 @@ public final class Partition {
     private @Nullable PartitionLog end(String why) {
         opening.end();
         check.end();
-        goOffline(new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, why));
+        goOffline(new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, why));
         flush.cancel();
         PartitionLog opened = log;
         log = null;

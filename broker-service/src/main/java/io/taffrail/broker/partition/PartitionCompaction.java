@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The compaction of one partition: what of it happens on the partition's loop, for a compactor that
- * does the rest on another thread. Any thread asks; answers come on the loop.
+ * The steps of a partition's compaction that run on its loop; the compactor does the rest on
+ * another thread. Thread-safe; results complete on the loop.
  */
 public final class PartitionCompaction {
 
@@ -39,11 +39,11 @@ public final class PartitionCompaction {
     private volatile boolean isWanted;
     private volatile @Nullable String failure;
 
-    /** Of the dirty part of a log, what there is to do. */
+    /** The dirty part of a log that is due for compaction. */
     public record Due(PartitionCompaction of, DirtyPart dirty) {}
 
     /**
-     * @param onUnreadable told of damage, which another replica may repair
+     * @param onUnreadable notified of damage, which may be repairable from another replica
      */
     PartitionCompaction(PartitionParts of, Consumer<IOException> onUnreadable) {
         this.id = of.id();
@@ -61,17 +61,17 @@ public final class PartitionCompaction {
         return id;
     }
 
-    /** The topic's settings have changed. */
+    /** Applies new topic settings. */
     void configure(LogConfig config) {
         isWanted = config.isCompacted();
     }
 
-    /** Whether the topic is to be compacted. */
+    /** Whether the topic's cleanup policy includes compaction. */
     boolean isWanted() {
         return isWanted;
     }
 
-    /** How far the log is compacted; null while it is not open, and where the topic is not. */
+    /** The compaction status; null if the log is not open or the topic is not compacted. */
     @Nullable CompactionStanding standing() {
         PartitionView view = published.view();
         return view == null || !isWanted ? null : view.log().compaction(failure);
@@ -95,12 +95,12 @@ public final class PartitionCompaction {
         @Nullable T on(PartitionLog log) throws IOException;
     }
 
-    /** What is to be compacted by now, or null. */
+    /** The part that is due for compaction, or null. */
     public CompletableFuture<@Nullable Due> due() {
         return onLoop(opened -> {
             DirtyPart dirty = dirty(opened);
             if (dirty == null) {
-                // What could not be compacted may have been cut, or deleted by retention.
+                // The part that failed to compact may have been truncated or deleted by retention.
                 failure = null;
                 return null;
             }
@@ -115,7 +115,7 @@ public final class PartitionCompaction {
                 : opened.compactions().due(view.lastStableOffset(), clock.nowMs());
     }
 
-    /** Begins; null when there is nothing to do any more. */
+    /** Starts a compaction; null if none is due any more. */
     public CompletableFuture<@Nullable LogCompaction> begin(CompactionLimits limits) {
         return onLoop(opened -> {
             DirtyPart dirty = dirty(opened);
@@ -131,12 +131,12 @@ public final class PartitionCompaction {
         });
     }
 
-    /** A replica that misses a tombstone would keep what it deletes for ever. */
+    /** A replica that misses a tombstone would keep the deleted key forever. */
     private static boolean areAllInSync(PartitionImage now) {
         return now.isr().size() == now.replicas().size();
     }
 
-    /** Puts in place what is ready; null or false when the log has changed too much for that. */
+    /** Swaps in the finished segments; null or false if the log has changed too much. */
     public CompletableFuture<@Nullable Boolean> replace(LogCompaction by) {
         return onLoop(opened -> {
             boolean isDone = opened.compactions().replace(by, clock.nowMs());
@@ -145,7 +145,7 @@ public final class PartitionCompaction {
         });
     }
 
-    /** Notes that all of it was done. */
+    /** Records that the compaction is complete. */
     public CompletableFuture<@Nullable Boolean> end(LogCompaction ended) {
         return onLoop(opened -> {
             opened.compactions().end(ended, clock.nowMs());
@@ -155,7 +155,7 @@ public final class PartitionCompaction {
         });
     }
 
-    /** The log could not be compacted; it will be tried again. Any thread. */
+    /** Records a failed compaction, which will be retried. Thread-safe. */
     public void failed(Throwable cause) {
         String why = String.valueOf(cause.getMessage());
         if (!why.equals(failure)) {

@@ -4,7 +4,10 @@ import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.kernel.metadata.RecoveryImage;
 import java.util.UUID;
 
-/** A partition of one life of a topic: a topic created again under the same name has another id. */
+/**
+ * Identifies a partition of one incarnation of a topic: a topic recreated under the same name has a
+ * new ID.
+ */
 public record PartitionId(String topic, UUID topicId, int partition) {
 
     /** The name of its directory. */

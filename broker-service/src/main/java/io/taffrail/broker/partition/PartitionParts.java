@@ -7,12 +7,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What repair and compaction need of a partition.
- *
+ * The partition state that repair and compaction need.
  * @param loop owns the log
- * @param log null while it is not open
- * @param assigned what the controller says of the partition
- * @param onChanged segments have come or gone: makes that durable, and shows it
+ * @param log supplies null while the log is not open
+ * @param assigned the partition's current metadata
+ * @param onChanged syncs the log and publishes a new view after segments were added or removed
  */
 record PartitionParts(
         PartitionId id,

@@ -8,18 +8,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What every partition of a broker shares.
- *
- * @param peers reads what other replicas hold
- * @param contacts when the nodes that know the leaders were heard
- * @param isActive whether the controller lets that broker serve
- * @param nodeEpoch this broker's registration
- * @param news asks the controller whether anything has changed; completes when every partition has
- *     been told, or with false without an answer
+ * The dependencies shared by all partitions of a broker.
+ * @param peers reads from other replicas
+ * @param contacts the last contacts with controllers and followers
+ * @param isActive whether the controller allows a broker to serve
+ * @param nodeEpoch the epoch of this broker's registration
+ * @param news refreshes the metadata from the controller; completes when it has been passed to
+ * every partition, or with false if there is no response
  * @param replicaLagMaxMs {@code replica.lag.time.max.ms}
- * @param traffic counts what goes in and out
- * @param disk told how long appends take
- * @param schemas what topics ask of their records by the schema registry
+ * @param traffic counts inbound and outbound traffic
+ * @param disk receives append latencies
+ * @param schemas the schema validation that topics require
  */
 public record PartitionPorts(
         int localId,
@@ -39,7 +38,7 @@ public record PartitionPorts(
         DiskObserver disk,
         TopicSchemas schemas) {
 
-    /** A stopwatch's reading, for how long things take. */
+    /** Monotonic time, for measuring durations. */
     long stopwatchMs() {
         return clock.nanoTime() / 1_000_000;
     }

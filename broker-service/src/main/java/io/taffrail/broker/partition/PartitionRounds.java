@@ -11,12 +11,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs an action for many partitions, each on its own loop. Any thread. */
+/** Runs an action for many partitions, each on its own loop. Thread-safe. */
 final class PartitionRounds {
 
     private PartitionRounds() {}
 
-    /** Each loop does its other work between two partitions. */
+    /** Each loop runs its other tasks between two partitions. */
     static void oneAtATime(Collection<Partition> partitions, Consumer<Partition> action) {
         byLoop(partitions).forEach((loop, left) -> loop.execute(() -> next(loop, left, action)));
     }
@@ -29,7 +29,7 @@ final class PartitionRounds {
         }
     }
 
-    /** In one task for each loop. Completes when all are done. */
+    /** Uses one task per loop. Completes when all are done. */
     static CompletableFuture<Void> atOnce(
             Collection<Partition> partitions, Consumer<Partition> action) {
         List<CompletableFuture<?>> rounds = new ArrayList<>();

@@ -4,14 +4,14 @@ import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.storage.read.LogView;
 
 /**
- * A partition as it was at one moment, for readers on any thread.
- *
- * @param highWatermark nothing from here on is shown to consumers
- * @param leaderEpoch the epoch of the leadership that this broker knows; -1 when it can do nothing
- * @param isLeader whether this broker leads
- * @param isSettled whether the high watermark has reached what was there when the leader's epoch
- *     began; before that an earlier leader may have shown more than this one knows to be replicated
- * @param isCutOff whether another is likely to lead by now, so that clients are to look for it
+ * An immutable snapshot of a partition, for readers on any thread.
+ * @param highWatermark the first offset that is not visible to consumers
+ * @param leaderEpoch the leader epoch known to this broker; -1 if the partition is offline
+ * @param isLeader whether this broker is the leader
+ * @param isSettled whether the high watermark has reached the start offset of the leader's epoch;
+ * until then, a previous leader may have exposed more than this one knows to be replicated
+ * @param isCutOff whether this leader is isolated and has probably been replaced, so clients should
+ * look for the new one
  */
 public record PartitionView(
         LogView log,
@@ -35,12 +35,12 @@ public record PartitionView(
         return new PartitionView(log, highWatermark, -1, false, true, false);
     }
 
-    /** Where a consumer of committed records must stop: at the first open transaction. */
+    /** The limit for read_committed consumers: the start of the first open transaction. */
     public long lastStableOffset() {
         long firstOpen = log.firstOpenTransactionOffset();
         return firstOpen < 0
                 ? highWatermark
-                // Its first records may have been deleted.
+                // The transaction's first records may have been deleted.
                 : Math.min(Math.max(firstOpen, log.logStartOffset()), highWatermark);
     }
 }

@@ -7,7 +7,7 @@ import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions that this broker has replicas of. One thread makes them follow the metadata image;
- * any thread finds them.
+ * The partitions with a replica on this broker. One thread applies metadata images; any thread can
+ * look partitions up.
  */
 public final class Partitions {
 
@@ -56,8 +56,9 @@ public final class Partitions {
     private record ById(UUID topicId, int partition) {}
 
     /**
-     * @param loops the loops among which the partitions are spread; a partition keeps its loop
-     * @param configs the settings that hold on this node
+     * @param loops the loops over which the partitions are distributed; a partition never changes
+     * its loop
+     * @param configs the settings in effect on this node
      */
     public Partitions(
             PartitionPorts ports,
@@ -77,13 +78,13 @@ public final class Partitions {
         return byId.get(new ById(topicId, partition));
     }
 
-    /** The name of a topic that need not be here; null when there is none of that id. */
+    /** The name of any topic in the cluster; null if the ID is unknown. */
     public @Nullable String topicName(UUID topicId) {
         TopicImage topic = image.topic(topicId);
         return topic == null ? null : topic.name();
     }
 
-    /** What is replicated of it, or -1 while its log has not been opened. */
+    /** The partition's high watermark, or -1 until its log is opened. */
     public long highWatermark(PartitionName name) {
         Partition partition = find(name.topic(), name.partition());
         PartitionView view = partition == null ? null : partition.view();
@@ -97,8 +98,8 @@ public final class Partitions {
     }
 
     /**
-     * Whether another replica may have been elected while this broker was paused or isolated. Any
-     * thread.
+     * Whether another replica may have been elected while this broker was paused or isolated.
+     * Thread-safe.
      */
     public boolean mayHaveMissedElection(Partition partition) {
         PartitionImage now = imageOf(partition.id());
@@ -108,7 +109,7 @@ public final class Partitions {
                                 || ports.contacts().mayBeDeposedSoon(localId, now.isr())));
     }
 
-    /** What goes in and out. */
+    /** The inbound and outbound traffic counters. */
     public Traffic traffic() {
         return ports.traffic();
     }
@@ -117,45 +118,48 @@ public final class Partitions {
         return byId.values();
     }
 
-    /** What the controller says of the partition, or null when it is gone. */
+    /** The partition's current metadata, or null if it no longer exists. */
     public @Nullable PartitionImage imageOf(PartitionId id) {
         return image.partition(id.topicId(), id.partition());
     }
 
-    /** Why a partition is not found here. Before the first image, any topic may exist. */
-    public Rejection absence(String topic, int partition) {
+    /**
+     * The error for a partition that is not found here. Before the first image, any topic may
+     * exist.
+     */
+    public ErrorCode absence(String topic, int partition) {
         return image != MetadataImage.EMPTY && image.partition(topic, partition) == null
-                ? Rejection.UNKNOWN_TOPIC_OR_PARTITION
-                : Rejection.NOT_LEADER_OR_FOLLOWER;
+                ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
+                : ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
 
-    /** Why a partition is not found here. */
-    public Rejection absence(UUID topicId, int partition) {
+    /** The error for a partition that is not found here. */
+    public ErrorCode absence(UUID topicId, int partition) {
         if (image == MetadataImage.EMPTY) {
-            return Rejection.NOT_LEADER_OR_FOLLOWER;
+            return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
         if (image.topic(topicId) == null) {
-            return Rejection.UNKNOWN_TOPIC_ID;
+            return ErrorCode.UNKNOWN_TOPIC_ID;
         }
         return image.partition(topicId, partition) == null
-                ? Rejection.UNKNOWN_TOPIC_OR_PARTITION
-                : Rejection.NOT_LEADER_OR_FOLLOWER;
+                ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
+                : ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
 
     /**
-     * The images have caught up with the cluster: partitions that come from now on are new, and no
-     * earlier run of this node knew them. On the thread that calls {@link #follow}.
+     * Signals that the metadata has caught up: partitions that appear later are new, and no earlier
+     * run of this node knew them. Call on the thread that calls {@link #follow}.
      */
     public void caughtUp() {
         hasCaughtUp = true;
     }
 
     /**
-     * Makes the partitions what the image says. Called by one thread, with ever newer images.
+     * Applies a metadata image to the partitions. Call from one thread, with images in order.
      *
-     * <p>An image from before this run's registration is passed over. It may name this broker as a
-     * leader whose log had more than the disk has now: were it to lead on in that epoch, other
-     * records would get the offsets of those, and the two could not be told apart.
+     * <p>An image from before this run's registration is ignored. It may name this broker as the
+     * leader of a log that has since lost records. Continuing in that epoch would assign their
+     * offsets to new records, and the two could not be distinguished.
      */
     public void follow(MetadataImage next) {
         if (!isOfThisRun(next)) {
@@ -171,7 +175,7 @@ public final class Partitions {
                                 ConfigResource.CONTROLLERS,
                                 ClusterSettings.RESOLVED)
                         .anyMatch(each -> !next.configs(each).equals(before.configs(each)));
-        // Images share what did not change, so that most topics cost one comparison.
+        // Images share unchanged topics, so most topics cost one reference comparison.
         List<TopicImage> changed =
                 next.topics().stream()
                         .filter(topic ->
@@ -187,7 +191,7 @@ public final class Partitions {
                                 .filter(topic -> isUnsyncedHere(topic, effective))
                                 .map(TopicImage::id)
                                 .collect(Collectors.toSet()));
-        // First, so that one of the same name finds its place free.
+        // Remove old logs first, so that a new topic with the same name can use the directory.
         if (before == MetadataImage.EMPTY) {
             ports.store().held().forEach(id -> sweep(next, id, effective));
         }
@@ -201,7 +205,7 @@ public final class Partitions {
         changed.forEach(topic -> follow(next, topic, effective, cluster));
         image = next;
         if (hasNodeThatServesAnew(before, next)) {
-            // What it has fetched may have been all that it lacked to be in sync again.
+            // That node may have caught up already and become eligible for the ISR only now.
             checkIsrs();
         }
         if (!before.hasSameTopics(next)) {
@@ -227,7 +231,7 @@ public final class Partitions {
                 && topic.partitions().stream().anyMatch(each -> each.hasReplica(localId));
     }
 
-    /** A log that an earlier run has left. */
+    /** Keeps, deletes or sets aside a log left by an earlier run. */
     private void sweep(MetadataImage next, PartitionId id, EffectiveConfigs effective) {
         LogStore store = ports.store();
         Loop loop = loopOf(id.topic(), id.partition());
@@ -260,7 +264,8 @@ public final class Partitions {
     }
 
     /**
-     * @param cluster the settings without this node's own, which the controllers elect by
+     * @param cluster the settings without this node's overrides, which the controllers use for
+     * elections
      */
     private void follow(
             MetadataImage next,
@@ -304,19 +309,21 @@ public final class Partitions {
     private void create(
             TopicImage topic, PartitionImage image, LogConfig config, int minInSyncReplicas) {
         var id = new PartitionId(topic.name(), topic.id(), image.partition());
-        // By name, so that an earlier topic of this name shares the loop and is gone before.
+        // Chosen by name, so that an earlier topic with this name shares the loop and is removed
+        // first.
         Loop loop = loopOf(topic.name(), image.partition());
         var created = new Partition(id, ports, loop, image, hasCaughtUp, config, minInSyncReplicas);
         byId.put(new ById(topic.id(), image.partition()), created);
         byName.put(new ByName(topic.name(), image.partition()), created);
         loop.execute(created::begin);
         if (hasCaughtUp && image.leader() == localId && image.replicas().size() > 1) {
-            // Even if no follower fetches: the next start would take a missing log for a lost one.
+            // Create the log even if no follower fetches: the next start would treat a missing log
+            // as lost.
             var unused = created.open();
         }
     }
 
-    /** The loop of all partitions that have ever this name. */
+    /** The loop of every partition with this name, across incarnations of the topic. */
     public Loop loopOf(String topic, int partition) {
         int spread = 31 * topic.hashCode() + partition;
         return loops.get(Math.floorMod(spread, loops.size()));
@@ -333,12 +340,12 @@ public final class Partitions {
             return;
         }
         byId.remove(new ById(topic.id(), partition.partition()));
-        // A topic of the same name may have come already: only this very partition goes.
+        // A topic with the same name may exist already, so remove only this instance.
         byName.remove(new ByName(topic.name(), partition.partition()), gone);
         gone.loop().execute(() -> gone.remove(fate));
     }
 
-    /** Completes when the partitions have done what they were told until now. Any thread. */
+    /** Completes when the partitions have run all tasks submitted so far. Thread-safe. */
     public CompletableFuture<Void> settled() {
         return CompletableFuture.allOf(
                 loops.stream()
@@ -346,9 +353,9 @@ public final class Partitions {
                         .toArray(CompletableFuture[]::new));
     }
 
-    /** Takes the partitions of a failed directory out of service. Any thread. */
+    /** Takes the partitions of a failed directory offline. Thread-safe. */
     public void goOffline(Collection<PartitionId> ids, String why) {
-        var reason = new Rejected(Rejection.KAFKA_STORAGE_ERROR, why);
+        var reason = new Rejected(ErrorCode.KAFKA_STORAGE_ERROR, why);
         failed.addAll(ids);
         for (PartitionId id : ids) {
             Partition partition = find(id.topicId(), id.partition());
@@ -359,12 +366,13 @@ public final class Partitions {
     }
 
     /**
-     * Whether this broker leads a partition whose disk has failed, and another replica could. A
-     * broker in this state is to be fenced, so that the other leads; any thread.
+     * Whether this broker leads a partition on a failed disk that another replica could lead. Such
+     * a broker must be fenced so that leadership moves. Thread-safe.
      */
     public boolean leadsInVain() {
         if (ports.store().reportsReplicas()) {
-            // Each of these partitions reports itself, and the other disks serve on.
+            // Each of these partitions reports its own failure, and the other disks remain in
+            // service.
             return false;
         }
         for (PartitionId id : failed) {
@@ -377,26 +385,29 @@ public final class Partitions {
     }
 
     /**
-     * Lets every partition delete what retention no longer keeps. Each loop does what else it has
-     * to between two of them, since the first time opens logs. Any thread.
+     * Applies retention to every partition. Each loop runs its other tasks between two partitions,
+     * because the first run opens logs. Thread-safe.
      */
     public void maintain(long producerExpirationMs) {
         PartitionRounds.oneAtATime(all(), partition -> partition.maintain(producerExpirationMs));
     }
 
-    /** Lets every open partition do what cannot wait for {@link #maintain}. Any thread. */
+    /**
+     * Runs, for every open partition, the cleanup that cannot wait for {@link #maintain}.
+     * Thread-safe.
+     */
     public void tidy(long producerExpirationMs) {
         for (Partition partition : all()) {
             partition.loop().execute(() -> partition.tidy(producerExpirationMs));
         }
     }
 
-    /** Lets every leader look whether a follower has fallen behind. Any thread. */
+    /** Makes every leader check for lagging followers. Thread-safe. */
     public void checkIsrs() {
         onLeaders(partition -> partition.leading().checkIsr());
     }
 
-    /** Lets every leader look whether another is likely to lead by now. Any thread. */
+    /** Makes every leader check whether it has probably been replaced. Thread-safe. */
     public void checkDoubts() {
         onLeaders(partition -> partition.leading().checkDoubt());
     }
@@ -410,12 +421,12 @@ public final class Partitions {
         }
     }
 
-    /** A fetch of that broker has come, which follows this one. Any thread. */
+    /** Records a fetch from that follower. Thread-safe. */
     public void fetchedBy(int replicaId) {
         ports.contacts().fetchedBy(replicaId);
     }
 
-    /** Closes every log as a clean stop leaves it. Completes when all are closed. */
+    /** Closes every log cleanly. Completes when all are closed. */
     public CompletableFuture<Void> close() {
         return PartitionRounds.atOnce(all(), Partition::close);
     }

@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.Collection;
@@ -10,13 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Whether this broker may go by what it knows. A process that was stopped for a while wakes up with
- * requests in its sockets and leaderships in its memory that may be others' by now; until it has
- * asked the controller it acknowledges nothing. A beat that is late tells that time has passed
- * unseen, whatever thread looks first after waking.
+ * Detects process pauses, after which this broker's metadata cannot be trusted. A paused process
+ * resumes with requests in its sockets and with leaderships that may have moved, so it acknowledges
+ * nothing until it has refreshed its metadata from the controller. A late tick reveals the pause,
+ * whichever thread checks first.
  *
- * <p>Trust comes back loop by loop, behind the changes that the controller has told: what was in a
- * loop's mailbox before them is still refused.
+ * <p>Trust is restored per loop, after the loop has applied the refreshed metadata. Requests that
+ * were queued before it are still rejected.
  */
 public final class PauseDetector {
 
@@ -27,8 +27,8 @@ public final class PauseDetector {
     private volatile long lastBeatNs;
 
     /**
-     * @param silenceMaxMs how late a beat may be; well below the time after which the controller
-     *     gives a silent node's leaderships away
+     * @param silenceMaxMs the maximum time between ticks; well below the timeout after which the
+     * controller moves an unresponsive node's leaderships
      */
     public PauseDetector(Clock clock, long silenceMaxMs) {
         this.clock = clock;
@@ -36,15 +36,14 @@ public final class PauseDetector {
         this.lastBeatNs = clock.nanoTime();
     }
 
-    /** The controllers allow another time of silence from now on. */
+    /** Changes the maximum time between ticks. */
     public void allow(long silenceMaxMs) {
         silenceMaxNs = silenceMaxMs * 1_000_000;
     }
 
     /**
-     * To be called several times in each time of silence that is allowed.
-     *
-     * @return whether trust is lost and the controller is to be asked
+     * Call several times per allowed interval.
+     * @return whether the metadata is untrusted and must be refreshed from the controller
      */
     public boolean beat() {
         notice();
@@ -62,7 +61,7 @@ public final class PauseDetector {
         boolean isLate = clock.nanoTime() - last > silenceMaxNs;
         if (isLate) {
             synchronized (this) {
-                // Of all who notice the same silence, one counts it.
+                // Only one of the threads that detect the same pause counts it.
                 if (lastBeatNs == last) {
                     suspicions.incrementAndGet();
                     lastBeatNs = clock.nanoTime();
@@ -77,23 +76,24 @@ public final class PauseDetector {
         return assured.getOrDefault(loop, 0) == suspicions.get();
     }
 
-    /** The refusal for requests that come meanwhile; clients look for the leader and try again. */
+    /**
+     * The error for requests that arrive in the meantime; clients refresh their metadata and retry.
+     */
     static Rejected refusal(PartitionId id) {
         return new Rejected(
-                Rejection.NOT_LEADER_OR_FOLLOWER,
+                ErrorCode.NOT_LEADER_OR_FOLLOWER,
                 "this broker was paused and is confirming with the controller that it still leads "
                         + id);
     }
 
-    /** How often trust was lost; to be read before the controller is asked. */
+    /** The number of detected pauses. Read it before querying the controller. */
     public int suspicions() {
         return suspicions.get();
     }
 
     /**
-     * The controller has told everything up to now, and the loops have it in their mailboxes.
-     *
-     * @param asOf {@link #suspicions} before it was asked: a later silence still counts
+     * Restores trust. Call when the refreshed metadata has been queued on the loops.
+     * @param asOf {@link #suspicions} before the refresh, so that a later pause still counts
      */
     public void assure(Collection<Loop> loops, int asOf) {
         for (Loop loop : loops) {

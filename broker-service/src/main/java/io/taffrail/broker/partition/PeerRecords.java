@@ -3,20 +3,20 @@ package io.taffrail.broker.partition;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads what other replicas hold, as a consumer would: only what is replicated. */
+/** Reads from other replicas as a consumer, and therefore only below the high watermark. */
 @FunctionalInterface
 public interface PeerRecords {
 
     /**
      * @param leaderEpoch the epoch in which both are replicas
-     * @return batches from the offset on, none when the other has none to show; completes on any
-     *     thread, and fails when it cannot be reached or refuses
+     * @return batches from the offset on, or empty if the peer has none; completes on any thread,
+     * and fails if the peer is unreachable or rejects the request
      */
     CompletableFuture<ByteBuffer> read(int brokerId, PartitionId id, int leaderEpoch, long offset);
 
     /**
-     * The same without transactions: only what has ended, and nothing of those that were aborted.
-     * For a compacted log that may have lost the markers of what another one still has.
+     * Reads only completed transactions and omits aborted ones. For a compacted log that may have
+     * dropped the markers of records that the peer still has.
      */
     default CompletableFuture<ByteBuffer> readEnded(
             int brokerId, PartitionId id, int leaderEpoch, long offset) {

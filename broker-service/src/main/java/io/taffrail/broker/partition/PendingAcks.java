@@ -9,9 +9,9 @@ import java.util.Queue;
 import java.util.function.LongConsumer;
 
 /**
- * Appends that wait until an offset passes them, in the order of their own offsets: the high
- * watermark for acks=all, the end of what the leader has durably for acks=1. How many there can be
- * is bounded by the requests that the listener holds unanswered.
+ * Appends that wait, in offset order, for an offset to pass them: the high watermark for acks=all,
+ * the leader's durable offset for acks=1. Their number is limited by the listener's limit on
+ * in-flight requests.
  */
 final class PendingAcks {
 
@@ -27,7 +27,7 @@ final class PendingAcks {
         waiting.add(new Waiting(append, result));
     }
 
-    /** Acknowledges what lies before the offset. */
+    /** Acknowledges the appends below the offset. */
     void onReached(long offset) {
         while (!waiting.isEmpty() && waiting.peek().result().lastOffset() < offset) {
             Waiting done = waiting.remove();
@@ -35,9 +35,9 @@ final class PendingAcks {
         }
     }
 
-    /** Answers those whose time is up; what they appended stays in the log. */
+    /** Fails the appends that have timed out; their records stay in the log. */
     void expire(long nowNs, Rejected timeout) {
-        // A duplicate may wait behind a later deadline, so order of arrival is not order of time.
+        // A duplicate may be queued behind a later deadline, so the queue is not in deadline order.
         waiting.removeIf(entry -> {
             boolean isOver = entry.append().deadlineNs() - nowNs <= 0;
             if (isOver) {
@@ -64,7 +64,7 @@ final class PendingAcks {
         waiting.forEach(entry -> action.accept(entry.append().deadlineNs()));
     }
 
-    /** Answers all: whether what they appended survives is no longer ours to say. */
+    /** Fails all appends; this broker can no longer tell whether their records will survive. */
     void failAll(Rejected reason) {
         AppendResult refused = new Refused(reason);
         while (!waiting.isEmpty()) {

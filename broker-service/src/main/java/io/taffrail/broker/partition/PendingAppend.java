@@ -9,16 +9,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A produce request's share for one partition, from its arrival until it is acknowledged.
- *
- * @param request the bytes, which live until {@code release} is called
- * @param acks what the answer waits for
- * @param deadlineNs on the clock's stopwatch; after it an append that waits for replicas is
- *     answered with a timeout
+ * One partition's part of a produce request, from arrival until acknowledgement.
+ * @param request the batches, valid until {@code release} is called
+ * @param acks what the acknowledgement waits for
+ * @param deadlineNs monotonic time after which an append that waits for replicas fails with a
+ * timeout
  * @param release called once on the partition's loop, when the bytes are no longer needed
- * @param answer called once on the partition's loop, unless the precondition does not hold
- * @param precondition judged before it is written, or null for none
- * @param transaction of a transactional batch; null of others
+ * @param answer called once on the partition's loop, unless the precondition fails
+ * @param precondition evaluated before the write; null if none
+ * @param transaction null unless the batch is transactional
  */
 public record PendingAppend(
         AppendRequest request,
@@ -50,18 +49,19 @@ public record PendingAppend(
                 WriteSource.NONE);
     }
 
-    /** What must hold of the log for an append. */
+    /** A condition on the log that must hold for the append. */
     @FunctionalInterface
     public interface Precondition {
 
         /**
-         * Asked on the partition's loop when all appends that came before are in the log, and again
-         * when the append has waited since. Where it does not hold, it answers the sender itself.
+         * Called on the partition's loop when all earlier appends are in the log, and again if the
+         * append has waited since. If the condition fails, the implementation responds to the
+         * sender itself.
          */
         boolean holds(PartitionLog log);
     }
 
-    /** An append that is a part of no transaction. */
+    /** A non-transactional append. */
     public PendingAppend(
             AppendRequest request,
             Acks acks,
@@ -72,7 +72,7 @@ public record PendingAppend(
         this(request, acks, deadlineNs, release, answer, precondition, null);
     }
 
-    /** The same without a precondition. */
+    /** A non-transactional append without a precondition. */
     public PendingAppend(
             AppendRequest request,
             Acks acks,
@@ -82,7 +82,10 @@ public record PendingAppend(
         this(request, acks, deadlineNs, release, answer, null, null);
     }
 
-    /** The same again, now that the partition is known to be a part of the transaction. */
+    /**
+     * A copy for use after the coordinator has confirmed that the partition is part of the
+     * transaction.
+     */
     PendingAppend confirmed() {
         return new PendingAppend(
                 new AppendRequest(
@@ -96,7 +99,7 @@ public record PendingAppend(
                 source);
     }
 
-    /** The record bytes as they came, in bytes. */
+    /** The size of the batches as received. */
     public int sizeInBytes() {
         return request.batches().remaining();
     }

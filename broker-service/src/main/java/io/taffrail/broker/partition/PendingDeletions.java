@@ -3,7 +3,7 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * DeleteRecords requests that wait until the leader and its in-sync followers have the new log
- * start offset on disk (KIP-107). The listener limits how many there are. On the partition's loop.
+ * start offset on disk (KIP-107). The listener limits their number. Confined to the partition's
+ * loop.
  */
 final class PendingDeletions {
 
@@ -21,7 +22,7 @@ final class PendingDeletions {
     private final PartitionId id;
     private final Loop loop;
 
-    /** In the order of their offsets, since a leader's log start offset never decreases. */
+    /** In offset order, because a leader's log start offset never decreases. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
     private record Waiting(
@@ -66,20 +67,20 @@ final class PendingDeletions {
     private @Nullable Rejected rejection(LeaderState state, PartitionLog log, long offset) {
         if (log.config().isCompacted() && !log.config().isDeleted()) {
             return new Rejected(
-                    Rejection.POLICY_VIOLATION,
+                    ErrorCode.POLICY_VIOLATION,
                     ("cannot delete records of %s by offset, because its cleanup.policy is compact: write a"
                                     + " tombstone for each key, or add delete to the policy")
                             .formatted(id));
         }
         if (offset < 0 || offset > state.highWatermark()) {
             return new Rejected(
-                    Rejection.OFFSET_OUT_OF_RANGE,
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
                     "offset %d of %s is outside the range 0 to its high watermark %d"
                             .formatted(offset, id, state.highWatermark()));
         }
         if (!state.hasEnoughInSync()) {
             return new Rejected(
-                    Rejection.NOT_ENOUGH_REPLICAS,
+                    ErrorCode.NOT_ENOUGH_REPLICAS,
                     ("%s has %d in-sync replicas, but deleting records requires %d (min.insync.replicas): retry"
                                     + " when more replicas are in sync")
                             .formatted(id, state.isr().size(), state.neededInSync()));
@@ -87,7 +88,7 @@ final class PendingDeletions {
         return null;
     }
 
-    /** Completes the requests whose offset is on all disks that count. */
+    /** Completes the requests whose offset is on disk on all required replicas. */
     void acknowledge(LeaderState state, PartitionLog log) {
         while (!waiting.isEmpty()) {
             long offset = waiting.element().startOffset();
@@ -115,7 +116,7 @@ final class PendingDeletions {
         done.complete(
                 new RecordsDeleted.Not(
                         new Rejected(
-                                Rejection.REQUEST_TIMED_OUT,
+                                ErrorCode.REQUEST_TIMED_OUT,
                                 "the in-sync replicas of %s did not store its new log start offset within %d ms: retry the request"
                                         .formatted(id, waitMs))));
     }

@@ -3,9 +3,9 @@ package io.taffrail.broker.partition;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The fetches that wait for a partition to grow. Any thread may add and remove; the partition's
- * loop wakes all of them at once, and a fetch that needs more adds itself again. Adding comes
- * before the look at the view that decides to wait, so no growth is missed.
+ * The fetches that wait for a partition to grow. Any thread may add and remove them. The
+ * partition's loop wakes all of them at once, and a fetch that needs more data registers again. A
+ * fetch registers before it reads the view and decides to wait, so no append is missed.
  */
 public final class PendingFetches {
 
@@ -13,7 +13,7 @@ public final class PendingFetches {
     private volatile boolean haveReaders;
 
     /**
-     * @param wake called on the partition's loop, so it must be quick
+     * @param wake called on the partition's loop, so it must be fast
      */
     public void add(Runnable wake) {
         waiting.add(wake);
@@ -23,14 +23,14 @@ public final class PendingFetches {
         waiting.remove(wake);
     }
 
-    /** Consumers were sent to the followers that wait here. */
+    /** Records that consumers were redirected to the followers that wait here. */
     public void haveReaders() {
         haveReaders = true;
     }
 
     /**
-     * Whether the followers that wait here serve consumers, and so need the high watermark at once.
-     * That costs a request more for each advance.
+     * Whether the waiting followers serve consumers and therefore need the high watermark
+     * immediately. That costs one additional request per advance.
      */
     public boolean doHaveReaders() {
         return haveReaders;

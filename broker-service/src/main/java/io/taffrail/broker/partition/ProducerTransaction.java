@@ -12,13 +12,12 @@ public interface ProducerTransaction {
     short producerEpoch();
 
     /**
-     * Asks its coordinator whether the partition is a part of it. Completes on any thread and never
-     * fails.
-     *
-     * @return empty when it is, else why it is not
+     * Asks the coordinator whether the partition is part of the transaction. Completes on any
+     * thread and never fails.
+     * @return empty if it is, otherwise the rejection
      */
     CompletableFuture<Optional<Rejected>> confirm();
 
-    /** What the coordinator said, as the client that sent the batch understands it. */
+    /** Maps the coordinator's error to one that the producer's version understands. */
     Rejected toClient(Rejected refusal);
 }

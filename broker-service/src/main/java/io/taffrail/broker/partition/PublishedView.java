@@ -4,9 +4,8 @@ import io.taffrail.broker.storage.read.LogView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What readers on other threads see of a partition, and the fetches that wait to see more. The
- * partition's loop publishes; first there is the view, then waiting fetches are woken, so none
- * looks too early.
+ * The view of a partition that other threads read, and the fetches that wait for a newer one. The
+ * partition's loop publishes the view before it wakes the fetches, so they always see it.
  */
 final class PublishedView {
 
@@ -18,24 +17,24 @@ final class PublishedView {
         return view;
     }
 
-    /** The log is closed, to be opened again. */
+    /** Clears the view when the log is closed for reopening. */
     void clear() {
         view = null;
     }
 
-    /** Wait for records to be replicated. */
+    /** The fetches that wait for the high watermark to advance. */
     PendingFetches consumers() {
         return consumers;
     }
 
-    /** Wait for records to replicate. */
+    /** The follower fetches that wait for new records. */
     PendingFetches followers() {
         return followers;
     }
 
     /**
-     * @param followedHighWatermark what counts for a follower
-     * @param isCutOff whether a leader is likely to be deposed
+     * @param followedHighWatermark the high watermark to use on a follower
+     * @param isCutOff whether the leader is isolated and has probably been replaced
      */
     PartitionView publish(LogView log, Role role, long followedHighWatermark, boolean isCutOff) {
         PartitionView before = view;
@@ -54,7 +53,8 @@ final class PublishedView {
             wakeAll();
             return next;
         }
-        // A waiting fetch does not look before it is woken, so all that a look tells counts here.
+        // A waiting fetch reads only when woken, so wake it for every change that a read would
+        // report.
         boolean hasNewStart = before.log().logStartOffset() != next.log().logStartOffset();
         boolean showsMore =
                 before.highWatermark() < next.highWatermark()

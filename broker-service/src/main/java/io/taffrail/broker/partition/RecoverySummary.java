@@ -6,7 +6,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gathers what the opening of logs found, to be told in one sentence. Safe on any thread. */
+/** Aggregates the recovery reports of all logs into a one-line summary. Thread-safe. */
 public final class RecoverySummary {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoverySummary.class);
@@ -28,7 +28,10 @@ public final class RecoverySummary {
         }
     }
 
-    /** As in: recovered 3 logs: checked 1024 bytes, truncated 17 torn bytes, rebuilt 2 indexes. */
+    /**
+     * For example: recovered 3 logs: checked 1024 bytes, truncated 17 torn bytes, rebuilt 2
+     * indexes.
+     */
     public synchronized String describe() {
         return "recovered %d logs: checked %d bytes, truncated %d torn bytes, rebuilt %d indexes"
                 .formatted(checkedLogs, checkedBytes, cutBytes, rebuiltIndexes);

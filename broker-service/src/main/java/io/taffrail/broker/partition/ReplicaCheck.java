@@ -14,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an incomplete replica from leading, and a complete one from being truncated to it. A
- * replica in doubt stays closed and is reported until it is out of the ISR and ELR under a leader,
- * or has been elected in spite of its report. On the partition's loop.
+ * Prevents an incomplete replica from becoming the leader, and a complete one from being truncated
+ * to match it. A replica in doubt stays closed and is reported until the partition has a leader and
+ * the replica is out of the ISR and ELR, or until it is elected despite its report. Confined to the
+ * partition's loop.
  */
 final class ReplicaCheck implements FollowerAppends.CommittedRecords {
 
@@ -35,7 +36,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     /** The partition epoch from which the metadata reflects the doubt. */
     private int confirmedEpoch = NONE;
 
-    /** The leader epoch, without a leader, for which the controller has this log's end. */
+    /** The leaderless epoch for which this log's end has been reported to the controller. */
     private int reportedEpoch = NONE;
 
     private Condition reportedCondition = Condition.INTACT;
@@ -53,7 +54,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     private boolean isOver;
 
     /**
-     * @param onResolved told when the log can be opened again
+     * @param onResolved called when the log can be opened again
      */
     ReplicaCheck(PartitionParts parts, Supplier<LogConfig> config, Runnable onResolved) {
         this.parts = parts;
@@ -69,7 +70,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         return parts;
     }
 
-    /** Does what the partition's current state calls for. */
+    /** Reports the replica or resolves its doubt, as the partition's current state requires. */
     void review() {
         if (assigned.get().hasLeader() && assigned.get().leaderEpoch() != disputedEpoch) {
             disputedEpoch = NONE;
@@ -106,7 +107,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         boolean isEligible = now.isEligible(localId);
         Doubt doubt = ports.store().doubt(id);
         if (isEligible && isUnavailable) {
-            // Another replica can become able to take over without a change of this partition.
+            // Another replica can become able to take over without any change to this partition.
             if (now.replicas().size() > 1) {
                 reviewLater();
             }
@@ -143,7 +144,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         return !hasDiskFailed && ports.store().prepare(id, config.get(), loop, retry);
     }
 
-    /** Where the log ends. A closed log stays closed. */
+    /** Reads the log's end position. A closed log stays closed. */
     LogReport inspect() {
         PartitionView open = parts.published().view();
         LogReport log = LogReport.of(Condition.UNAVAILABLE);
@@ -234,7 +235,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         loop.execute(this::review);
     }
 
-    /** The log could not be opened. */
+    /** Called when the log could not be opened. */
     void onUnusable(IOException why) {
         if (!(why instanceof LogLeavingException || why instanceof DiskFullException)) {
             boolean wasUnavailable = isUnavailable;
@@ -248,7 +249,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         }
     }
 
-    /** The log has been replaced, so earlier reports do not describe it. */
+    /** Discards earlier reports after the log has been replaced. */
     void restart() {
         confirmedEpoch = NONE;
         reportedEpoch = NONE;
@@ -256,9 +257,9 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
     }
 
     /**
-     * The leader lacks records that this replica knows to be committed. The replica keeps them and
-     * reports the leader. If an unclean election has discarded them, it only keeps a copy.
-     *
+     * Called when the leader lacks records that this replica knows to be committed. The replica
+     * keeps them and reports the leader. If an unclean election has discarded them, it only keeps a
+     * copy.
      * @return whether the log may be truncated
      */
     @Override
@@ -289,7 +290,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         return false;
     }
 
-    /** A replica must leave the ISR and ELR before it gets shorter. */
+    /** A replica must leave the ISR and ELR before it is truncated. */
     @Override
     public boolean mayDropDamaged() {
         PartitionImage now = assigned.get();
@@ -300,7 +301,7 @@ final class ReplicaCheck implements FollowerAppends.CommittedRecords {
         return !mustLeave;
     }
 
-    /** The partition is no longer on this broker. */
+    /** Called when the partition is no longer on this broker. */
     void end() {
         isOver = true;
     }

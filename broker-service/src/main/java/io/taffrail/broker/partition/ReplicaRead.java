@@ -5,16 +5,15 @@ import io.taffrail.broker.replication.EpochComparison;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader makes of a follower's fetch, whatever carries it. Nothing is given, and nothing
- * counted as replicated, before both are known to speak of the same leader and of the same records
+ * The leader's handling of a follower fetch, independent of the transport. No data is returned or
+ * counted as replicated until both sides are known to agree on the leader epoch and on the log
  * (KIP-320, KIP-595).
- *
  * @param replicaId the follower
- * @param nodeEpoch the follower's registration, or -1
- * @param leaderEpoch the leader's epoch that the follower knows, below 0 when it names none
- * @param lastFetchedEpoch the epoch of the last record that it has, below 0 when it names none
- * @param fetchOffset where it reads: everything before is on its disk
- * @param logStartOffset the log start offset on its disk, below 0 when it names none
+ * @param nodeEpoch the epoch of the follower's registration, or -1
+ * @param leaderEpoch the leader epoch known to the follower; negative if unspecified
+ * @param lastFetchedEpoch the epoch of its last record; negative if unspecified
+ * @param fetchOffset the offset to read from; all earlier records are on its disk
+ * @param logStartOffset the log start offset on its disk; negative if unspecified
  */
 public record ReplicaRead(
         int replicaId,
@@ -24,20 +23,20 @@ public record ReplicaRead(
         long fetchOffset,
         long logStartOffset) {
 
-    /** What the leader found. */
+    /** The result of validating the fetch. */
     public sealed interface Finding {}
 
-    /** No answer under this epoch; never with {@link EpochComparison#CURRENT}. */
+    /** The fetch cannot be served in this epoch; never with {@link EpochComparison#CURRENT}. */
     public record Refused(EpochComparison standing) implements Finding {}
 
-    /** The follower's last epoch ends here: what it has beyond that is not the leader's. */
+    /** The follower's last epoch ends here on the leader; its later records diverge. */
     public record Diverges(EpochEnd leaders) implements Finding {}
 
-    /** The logs agree up to where the follower reads; it may read on up to the bound. */
+    /** The logs match up to the fetch offset, and the follower may read up to the given offset. */
     public record Agrees(long bound) implements Finding {}
 
     /**
-     * @param isAssigned whether the metadata names the follower among the replicas
+     * @param isAssigned whether the metadata lists the follower as a replica
      */
     public Finding look(PartitionView view, boolean isAssigned) {
         EpochComparison standing = standing(view, leaderEpoch);
@@ -52,19 +51,23 @@ public record ReplicaRead(
     }
 
     /**
-     * Counts what the follower has. Only after {@link #look} found in this very view that the logs
-     * agree: under a later leader epoch they need not, and the partition then ignores it.
+     * Records the follower's progress. Call only after {@link #look} found the logs to match in
+     * this same view: in a later leader epoch they may not, and the partition then ignores the
+     * report.
      */
     public void tell(Partition partition, PartitionView agreed) {
         partition.onFollowerFetch(agreed.leaderEpoch(), this);
     }
 
-    /** Whether the fetch must return at once, also without records: a deletion may wait for it. */
+    /**
+     * Whether the fetch must return immediately, even without records, because a deletion may be
+     * waiting for it.
+     */
     public boolean lacksStart(long leaderStartOffset) {
         return logStartOffset >= 0 && logStartOffset < leaderStartOffset;
     }
 
-    /** Whether this broker may answer as the leader, under the epoch that the caller knows. */
+    /** Checks that this broker can respond as the leader in the epoch that the caller knows. */
     public static EpochComparison standing(PartitionView view, int knownLeaderEpoch) {
         EpochComparison standing = EpochComparison.of(view.leaderEpoch(), knownLeaderEpoch);
         return standing == EpochComparison.CURRENT && !view.isLeader()
@@ -73,9 +76,8 @@ public record ReplicaRead(
     }
 
     /**
-     * Where the reader's last epoch ended here, if that is before what it has of it.
-     *
-     * @return null when the logs agree, or the reader names no epoch
+     * The local end of the reader's last epoch, if the reader's log extends beyond it.
+     * @return null if the logs match or the reader specifies no epoch
      */
     public static @Nullable EpochEnd divergence(
             PartitionView view, int lastFetchedEpoch, long fetchOffset) {

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs a replica that a reader could not read: goes through the damaged segment from its front,
- * a little in each turn of the loop, and puts batches of another replica where its own are damaged.
- * The replica stays in sync all along, and keeps what is whole: to throw it away and copy it again
- * would lose records of which another replica's copy is damaged.
+ * Repairs a replica after a failed read. It scans the damaged segment from the start, a little per
+ * loop iteration, and replaces damaged batches with those of another replica. The replica stays in
+ * sync throughout and keeps its intact data: discarding and recopying it would lose records whose
+ * other copies are damaged.
  */
 final class ReplicaRepair {
 
@@ -61,7 +61,9 @@ final class ReplicaRepair {
         this.onReplaced = of.onChanged();
     }
 
-    /** Begins, when what a reader met is damage that was not reported yet. Any thread. */
+    /**
+     * Starts a repair if the read failed because of damage and none is in progress. Thread-safe.
+     */
     void onUnreadable(IOException met) {
         if (met instanceof DamagedLogException damage && damage.segmentBaseOffset() >= 0) {
             loop.execute(() -> begin(damage));
@@ -79,14 +81,14 @@ final class ReplicaRepair {
         }
     }
 
-    /** Once for each place and reason: readers try again many times in a second. */
+    /** Logs each location and reason once, because readers retry many times per second. */
     private void tell(String what) {
         if (told.size() < TOLD_MAX && told.add(what)) {
             LOG.error("{}: {}", id, what);
         }
     }
 
-    /** Null when the log is gone, or may have been cut since: then nothing is known of it. */
+    /** Null if the log is gone or may have been truncated since the repair began. */
     private @Nullable PartitionLog logOfThisEpoch() {
         return assigned.get().leaderEpoch() == begunInEpoch ? openLog.get() : null;
     }
@@ -123,7 +125,7 @@ final class ReplicaRepair {
         isUnderWay = false;
     }
 
-    /** Those in sync first: they have all that is replicated. */
+    /** In-sync replicas come first, because they have all committed records. */
     private Deque<Integer> peers() {
         PartitionImage now = assigned.get();
         var peers = new ArrayDeque<Integer>();
@@ -193,7 +195,10 @@ final class ReplicaRepair {
         }
     }
 
-    /** Nothing fits where the damage is: the log is compacted, or the segment is too short. */
+    /**
+     * Rewrites the segment when no batch fits in place, because the log is compacted or the segment
+     * is too short.
+     */
     private void rewrite(Inspection at, boolean hasMismatch) {
         Compactions compactions = compactionsOfThisEpoch();
         RewritePlan plan;
@@ -209,7 +214,7 @@ final class ReplicaRepair {
         if (plan == null) {
             giveUp("no other reachable replica has an intact copy of offset " + at.offset());
         } else if (!assigned.get().isr().contains(ports.localId())) {
-            // It could take a value whose tombstone its leader has dropped and will never send.
+            // It could copy a value whose tombstone the leader has dropped and will never send.
             giveUp("whole segments are repaired when the replica is in sync again");
         } else {
             new SegmentRecovery(
@@ -264,7 +269,7 @@ final class ReplicaRepair {
         return true;
     }
 
-    /** The next reader there begins it again, but not at once. */
+    /** After a pause, the next failed read restarts the repair. */
     private void giveUp(String why) {
         tell("could not be repaired: " + why);
         adoptDeletion();

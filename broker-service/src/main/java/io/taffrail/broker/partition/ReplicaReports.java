@@ -7,10 +7,9 @@ import java.util.function.IntConsumer;
 public interface ReplicaReports {
 
     /**
-     * Sends a report once. Any thread.
-     *
-     * @param onOutcome called once, on any thread, with the partition epoch after the report; with
-     *     {@link ReplicaReport#REJECTED} if it was rejected or there was no response
+     * Sends a report once. Thread-safe.
+     * @param onOutcome called once, on any thread, with the partition epoch after the report, or
+     * with {@link ReplicaReport#REJECTED} if it was rejected or there was no response
      */
     void send(ReplicaReport report, IntConsumer onOutcome);
 }

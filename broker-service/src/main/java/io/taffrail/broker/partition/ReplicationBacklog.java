@@ -10,7 +10,10 @@ final class ReplicationBacklog {
     private static final long LARGE_BYTES = 32 << 20;
     private static final long STEP_BYTES = 1 << 20;
 
-    /** The backlog is checked between turns, so one turn must add only a part of it. */
+    /**
+     * The backlog is checked between loop iterations, so one iteration must add only a fraction of
+     * the limit.
+     */
     private static final long TURN_BYTES = LARGE_BYTES / 4;
 
     /** The stored size of a batch that the broker recompresses is unknown in advance. */
@@ -22,7 +25,7 @@ final class ReplicationBacklog {
 
     private record Step(long endOffset, long bytes) {}
 
-    /** How many of the waiting appends to write in one turn; at least one. */
+    /** How many of the waiting appends to write in one loop iteration; at least one. */
     static int turnSize(List<PendingAppend> waiting, boolean recompresses) {
         int limit = recompresses ? Math.min(waiting.size(), TURN_RECOMPRESSED_MAX) : waiting.size();
         int count = 0;

@@ -3,39 +3,38 @@ package io.taffrail.broker.partition;
 import io.taffrail.broker.replication.LeaderState;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 
-/** What this broker is to a partition, at one leader epoch. */
+/** This broker's role for a partition in one leader epoch. */
 sealed interface Role {
 
-    /** Its log has not been opened, so it has not begun to be anything. */
+    /** The log has not been opened, so no role has been assumed. */
     record Unopened() implements Role {}
 
-    /** It takes appends and says what is replicated. */
+    /** Accepts appends and determines the high watermark. */
     record Leader(LeaderState state) implements Role {}
 
-    /** Another broker leads, or none does. */
+    /** Another broker is the leader, or there is none. */
     record Follower(int leaderId, int leaderEpoch) implements Role {}
 
-    /** It can do nothing with the partition, for the reason given. */
+    /** The partition is unavailable for the given reason. */
     record Offline(Rejected reason) implements Role {}
 
-    /** The refusal for clients that take this broker for the leader. */
+    /** The error for clients that wrongly treat this broker as the leader. */
     default Rejected notLeading(PartitionId id, PartitionImage assigned) {
         return this instanceof Offline offline
                 ? offline.reason()
                 : new Rejected(
-                        Rejection.NOT_LEADER_OR_FOLLOWER,
+                        ErrorCode.NOT_LEADER_OR_FOLLOWER,
                         assigned.hasLeader()
                                 ? "broker " + assigned.leader() + " is the leader of " + id
                                 : id + " currently has no leader");
     }
 
     /**
-     * What the controller's assignment makes of a broker that has the log.
-     *
-     * @param highWatermark what is known to be replicated
+     * The role that the controller's assignment gives a broker with an open log.
+     * @param highWatermark the last known high watermark
      */
     static Role of(
             PartitionPorts ports,

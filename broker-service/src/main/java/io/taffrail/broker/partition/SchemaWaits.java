@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches with schemas that this broker does not know. A client may have registered them a moment
- * ago, so each batch waits until all that is registered by now has been read. What comes in one
- * line with it waits behind it, and all others pass.
+ * Holds batches whose schemas this broker does not know. A client may just have registered them, so
+ * each batch waits until the registry has been read up to its current end. Later batches of the
+ * same producer wait behind it, and all others proceed.
  *
- * <p>On the partition's loop.
+ * <p>Confined to the partition's loop.
  */
 final class SchemaWaits {
 
@@ -30,9 +30,9 @@ final class SchemaWaits {
     private @Nullable PendingAppend informed;
 
     /**
-     * @param registry asked to read on; whether it could is known soon
-     * @param onRead given what is to be judged again, in its order
-     * @param onRefused given what cannot be judged now, and why
+     * @param registry catches up with the registry; completes promptly with whether it succeeded
+     * @param onRead receives the appends to validate again, in order
+     * @param onRefused receives the appends that cannot be validated now, and the reason
      */
     SchemaWaits(
             Loop loop,
@@ -49,12 +49,12 @@ final class SchemaWaits {
         return byLine.isEmpty();
     }
 
-    /** Whether all is known by which that append is judged now, so that a refusal is final. */
+    /** Whether the registry has been read for this append, so that a rejection is final. */
     boolean hasInformed(PendingAppend append) {
         return append == informed;
     }
 
-    /** Those that may go on; the others wait for what came before them. */
+    /** Returns the appends that may proceed; the others are queued behind earlier ones. */
     List<PendingAppend> letPass(List<PendingAppend> appends) {
         List<PendingAppend> passing = new ArrayList<>(appends.size());
         for (PendingAppend append : appends) {
@@ -67,7 +67,7 @@ final class SchemaWaits {
         return passing;
     }
 
-    /** Keeps an append that the log has refused for schemas that are not known. */
+    /** Holds an append that the log rejected for an unknown schema. */
     void hold(PendingAppend append) {
         Object line = append.request().line();
         List<PendingAppend> before = byLine.get(line);
@@ -87,7 +87,8 @@ final class SchemaWaits {
         }
         byLine.remove(line);
         if (isRead) {
-            // Those behind the first may have come after the end that was read up to.
+            // Appends after the first may have arrived after the registry's end offset was
+            // determined.
             informed = waiting.getFirst();
             onRead.accept(waiting);
             informed = null;
@@ -95,12 +96,12 @@ final class SchemaWaits {
             onRefused.accept(
                     waiting,
                     new Rejected(
-                            Rejection.LEADER_NOT_AVAILABLE,
+                            ErrorCode.LEADER_NOT_AVAILABLE,
                             "cannot validate the records' schemas, because the schema registry topic could not be read: retry"));
         }
     }
 
-    /** This broker takes no appends any more. */
+    /** Fails all held appends, because this broker no longer accepts appends. */
     void failAll(Rejected reason) {
         List<List<PendingAppend>> waiting = List.copyOf(byLine.values());
         byLine.clear();

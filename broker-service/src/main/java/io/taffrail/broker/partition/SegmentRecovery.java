@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the segments of a {@link RewritePlan} with the copy of another replica, a little in each
- * turn of the partition's loop. All come from one replica; if that fails, the next one supplies all
- * of them. They take their places when all are complete.
+ * Replaces the segments of a {@link RewritePlan} with another replica's copy, a little per
+ * iteration of the partition's loop. All segments come from one replica; if it fails, the next one
+ * supplies all of them. They are swapped in when all are complete.
  */
 final class SegmentRecovery {
 
@@ -39,15 +39,15 @@ final class SegmentRecovery {
     private List<Inspection> parts = List.of();
     private @Nullable SegmentRewrite current;
 
-    /** Asks a replica for what it has from an offset on. */
+    /** Fetches a replica's batches from an offset. */
     interface Reading {
         CompletableFuture<ByteBuffer> read(int peer, long offset);
     }
 
     /**
-     * @param log null when it is gone, or may have been cut
-     * @param peers whom to ask, the best first; at least one
-     * @param done told why it was in vain, or null
+     * @param log supplies null if the log is gone or may have been truncated
+     * @param peers the replicas to try, best first; at least one
+     * @param done receives the reason for a failure, or null
      */
     SegmentRecovery(
             Loop loop,
@@ -66,7 +66,7 @@ final class SegmentRecovery {
         this.done = done;
     }
 
-    /** On the loop. */
+    /** Call on the loop. */
     void goOn() {
         Compactions compactions = log.get();
         if (compactions == null || plan.isCancelled()) {
@@ -174,7 +174,7 @@ final class SegmentRecovery {
                 each.drop();
             }
         } catch (IOException e) {
-            // The next start removes what is left.
+            // The next start removes the remaining files.
         }
         complete.clear();
         current = null;

@@ -5,10 +5,12 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The schemas that topics ask for, and what is known here of those that are registered. */
+/**
+ * Provides the schema validation that topics require, based on this broker's copy of the registry.
+ */
 public interface TopicSchemas {
 
-    /** Where no topic asks for any. */
+    /** Validates nothing. */
     TopicSchemas NONE =
             new TopicSchemas() {
                 @Override
@@ -26,18 +28,17 @@ public interface TopicSchemas {
             };
 
     /**
-     * What the topic asks of its records from now on; null when its settings ask for no schema. On
-     * the thread that makes partitions follow the metadata.
+     * The check for the topic's records; null if its settings require no schema. Call on the thread
+     * that applies metadata to the partitions.
      */
     @Nullable RecordCheck checkOf(String topic, EffectiveConfigs configs);
 
-    /** The topic has no partition here. On the same thread. */
+    /** Called, on the same thread, when the topic has no partition on this broker. */
     void forget(String topic);
 
     /**
-     * Reads what is registered by now. Any thread.
-     *
-     * @return whether all of it is known, which no caller waits long for
+     * Reads all schemas registered so far. Thread-safe.
+     * @return whether it caught up; completes promptly either way
      */
     CompletableFuture<Boolean> catchUp();
 }

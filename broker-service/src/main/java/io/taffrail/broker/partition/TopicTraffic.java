@@ -4,11 +4,11 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What went in and out of a topic's partitions on this broker since the start. It belongs to the
- * topic and not to a partition, since a partition may leave, and what has been counted must not
- * become less: Prometheus would take that for a restart, and add all the rest once more.
+ * The traffic of a topic's partitions on this broker since startup. It is counted per topic,
+ * because a partition may move away and a counter must not decrease: Prometheus would treat that as
+ * a restart and count the remainder again.
  *
- * <p>Any thread counts and reads.
+ * <p>Thread-safe.
  */
 public final class TopicTraffic {
 
@@ -25,7 +25,7 @@ public final class TopicTraffic {
     private final LongAdder failedFetches = new LongAdder();
 
     /**
-     * @param sum counts along, or null
+     * @param sum a total that is incremented too, or null
      */
     TopicTraffic(@Nullable TopicTraffic sum) {
         this.sum = sum;
@@ -53,7 +53,7 @@ public final class TopicTraffic {
         return heldProduces.sum();
     }
 
-    /** A follower has taken in what its leader sent. */
+    /** Counts bytes that a follower received from its leader. */
     void onReplicated(long bytes) {
         replicaBytesIn.add(bytes);
         if (sum != null) {
@@ -61,7 +61,7 @@ public final class TopicTraffic {
         }
     }
 
-    /** A partition was read, and what was found is about to be sent. */
+    /** Counts a partition read whose result is about to be sent. */
     public void onFetched(boolean isReplica, boolean isFailed, long bytes) {
         fetches.increment();
         if (isFailed) {
@@ -90,7 +90,7 @@ public final class TopicTraffic {
         return bytesOut.sum();
     }
 
-    /** Bytes of record batches that came from leaders. */
+    /** Bytes of record batches received from leaders. */
     public long replicaBytesIn() {
         return replicaBytesIn.sum();
     }
@@ -100,22 +100,22 @@ public final class TopicTraffic {
         return replicaBytesOut.sum();
     }
 
-    /** Partitions named in produce requests. */
+    /** The number of partitions in produce requests. */
     public long produces() {
         return produces.sum();
     }
 
-    /** Of {@link #produces} those that were refused. */
+    /** The number of {@link #produces} that were rejected. */
     public long failedProduces() {
         return failedProduces.sum();
     }
 
-    /** Partitions told of in answers to fetches. */
+    /** The number of partitions in fetch responses. */
     public long fetches() {
         return fetches.sum();
     }
 
-    /** Of {@link #fetches} those with an error. */
+    /** The number of {@link #fetches} that failed. */
     public long failedFetches() {
         return failedFetches.sum();
     }

@@ -4,28 +4,28 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** What goes in and out of this broker, in all and by topic. Safe on any thread. */
+/** This broker's traffic, in total and per topic. Thread-safe. */
 public final class Traffic {
 
     private final TopicTraffic all = new TopicTraffic(null);
     private final Map<String, TopicTraffic> topics = new ConcurrentHashMap<>();
 
-    /** The counters of a topic, which begin with the first that asks. */
+    /** The counters of a topic, created on first use. */
     TopicTraffic of(String topic) {
         return topics.computeIfAbsent(topic, _ -> new TopicTraffic(all));
     }
 
-    /** The sum, over topics that are gone as well. */
+    /** The total, including deleted topics. */
     public TopicTraffic all() {
         return all;
     }
 
-    /** By the names of topics, as they are now. */
+    /** A snapshot by topic name. */
     public Map<String, TopicTraffic> topics() {
         return Map.copyOf(topics);
     }
 
-    /** Forgets topics that are gone. */
+    /** Removes the counters of deleted topics. */
     void keepOnly(Predicate<String> exists) {
         topics.keySet().removeIf(exists.negate());
     }

@@ -1,7 +1,7 @@
 package io.taffrail.broker.partition;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchHeader;
@@ -14,21 +14,19 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The first batches of transactions in a partition. Each waits until the coordinator has confirmed
- * that the partition is a part of its transaction (KIP-890): no marker would end it otherwise, and
- * readers of committed records would wait for ever. What its producer sends meanwhile waits behind
- * it, since clients have several requests under way.
+ * Holds the first batch of each transaction in a partition until the coordinator has confirmed that
+ * the partition is part of the transaction (KIP-890). Otherwise no marker would end the
+ * transaction, and read_committed consumers would wait forever. Later batches of the same producer
+ * wait behind it, because clients have several requests in flight.
  *
- * <p>On the partition's loop.
+ * <p>Confined to the partition's loop.
  */
 final class TransactionStarts {
 
     private static final long PAUSE_MS_MIN = 2;
     private static final long PAUSE_MS_MAX = 50;
 
-    /**
-     * What waits takes memory that other producers need, too. Clients send it again, in its order.
-     */
+    /** Held batches use memory that other producers need. Clients resend them in order. */
     private static final long WAIT_NS_MAX = 5_000_000_000L;
 
     private final Loop loop;
@@ -37,7 +35,7 @@ final class TransactionStarts {
     private final BiConsumer<List<PendingAppend>, Rejected> onRefused;
     private final Map<Long, Start> byProducer = new HashMap<>();
 
-    /** One producer's, with the batch that begins the transaction first. */
+    /** One producer's held appends, starting with the first batch of the transaction. */
     private static final class Start {
         private final ProducerTransaction transaction;
         private final List<PendingAppend> appends = new ArrayList<>();
@@ -51,8 +49,8 @@ final class TransactionStarts {
     }
 
     /**
-     * @param onConfirmed given what may be appended now, in its order
-     * @param onRefused given what is not, and why
+     * @param onConfirmed receives the appends that may be written, in order
+     * @param onRefused receives the rejected appends and the reason
      */
     TransactionStarts(
             Loop loop,
@@ -69,7 +67,10 @@ final class TransactionStarts {
         return byProducer.isEmpty();
     }
 
-    /** Those that may go on; the others wait for what their producer has sent before. */
+    /**
+     * Returns the appends that may proceed; the others are queued behind their producer's earlier
+     * ones.
+     */
     List<PendingAppend> letPass(List<PendingAppend> appends) {
         List<PendingAppend> passing = new ArrayList<>(appends.size());
         for (PendingAppend append : appends) {
@@ -85,7 +86,7 @@ final class TransactionStarts {
         return passing;
     }
 
-    /** What was confirmed before a marker may be of the transaction that the marker has ended. */
+    /** A confirmation from before a marker may refer to the transaction that the marker ended. */
     private void noteEnd(PendingAppend append) {
         if (append.request().origin().isMarker()) {
             var marker = append.request().batches();
@@ -97,7 +98,7 @@ final class TransactionStarts {
         }
     }
 
-    /** Keeps an append that the log does not take before it is confirmed. */
+    /** Holds an append that the log does not accept until it is confirmed. */
     void hold(PendingAppend append, ProducerTransaction transaction) {
         Start known = byProducer.get(transaction.producerId());
         if (known != null) {
@@ -142,7 +143,7 @@ final class TransactionStarts {
         }
     }
 
-    private static boolean mayPass(Rejection reason) {
+    private static boolean mayPass(ErrorCode reason) {
         return switch (reason) {
             case CONCURRENT_TRANSACTIONS,
                     NOT_COORDINATOR,
@@ -160,14 +161,14 @@ final class TransactionStarts {
             refuse(
                     start,
                     new Rejected(
-                            Rejection.CONCURRENT_TRANSACTIONS,
+                            ErrorCode.CONCURRENT_TRANSACTIONS,
                             ("the coordinator of producer %d did not confirm its transaction in time: it is completing"
                                             + " the previous transaction or is unreachable")
                                     .formatted(start.transaction.producerId())));
         }
     }
 
-    /** A newer instance of the producer may wait behind an older one, and is judged by itself. */
+    /** A newer producer epoch may be queued behind an older one, and is verified separately. */
     private void refuse(Start start, Rejected refusal) {
         List<PendingAppend> ofOthers = new ArrayList<>();
         List<PendingAppend> refused = new ArrayList<>();
@@ -190,7 +191,7 @@ final class TransactionStarts {
         return start.appends;
     }
 
-    /** This broker takes no appends any more. */
+    /** Fails all held appends, because this broker no longer accepts appends. */
     void failAll(Rejected reason) {
         for (Start start : List.copyOf(byProducer.values())) {
             onRefused.accept(remove(start), reason);

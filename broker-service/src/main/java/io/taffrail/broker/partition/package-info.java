@@ -1,6 +1,6 @@
 /**
- * A partition as a broker sees it: one log, one role, and the requests that wait for it. Owned by
- * the partition's loop; any thread may read the published view.
+ * A partition on a broker: its log, its role and its pending requests. Owned by the partition's
+ * loop; any thread may read the published view.
  */
 @NullMarked
 package io.taffrail.broker.partition;

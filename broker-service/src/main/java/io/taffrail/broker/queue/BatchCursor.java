@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Moves over the batches of a log view. It reads headers, and records only on request. */
+/** Iterates over the batches of a log view. It reads headers, and records only on request. */
 final class BatchCursor {
 
     private static final int SLICE_BYTES = 1 << 20;

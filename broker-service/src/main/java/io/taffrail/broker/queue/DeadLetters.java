@@ -7,7 +7,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchReader;
@@ -136,7 +136,7 @@ final class DeadLetters {
         return error.isEmpty();
     }
 
-    /** Adds the first of the records, as many as fit. */
+    /** Adds as many of the leading records as fit. */
     private void fill(BatchWriter batch, List<Archiving> due, int bytesMax) throws IOException {
         LogView log = queue.view().log();
         var cursor = new BatchCursor(log, log.endOffset());
@@ -221,7 +221,7 @@ final class DeadLetters {
             return new BatchCursor(log, log.endOffset()).hasRecord(offset)
                     ? queue.state().redrive(offset, queue.hasMemory())
                     : QueueResult.failed(
-                            Rejection.OFFSET_OUT_OF_RANGE,
+                            ErrorCode.OFFSET_OUT_OF_RANGE,
                             "offset %d of %s was deleted: produce the dead letter's copy instead"
                                     .formatted(offset, queue.partition.id()));
         } catch (IOException e) {

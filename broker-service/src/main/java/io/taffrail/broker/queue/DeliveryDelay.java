@@ -5,13 +5,13 @@ import io.taffrail.protocol.records.BatchHeader;
 /** Decides when a batch is old enough for share.delivery.delay.ms. */
 final class DeliveryDelay {
 
-    // A producer's timestamp may lie in the future. Records are also due once this leader has seen
-    // them for the whole delay.
+    // A producer's timestamp may be in the future, so records are also due once this leader has
+    // seen them for the whole delay.
     private long dueEnd;
     private long seenEnd;
     private long seenMs;
 
-    /** When the last batch that was too young is due, by the monotonic clock. */
+    /** The monotonic time at which the last deferred batch is due. */
     long wakeMs = Long.MAX_VALUE;
 
     boolean isDue(BatchHeader batch, long endOffset, long delayMs, long nowMs, long wallMs) {

@@ -9,7 +9,7 @@ import io.taffrail.broker.queue.state.Snapshot;
 import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueKey;
 import io.taffrail.protocol.wire.QueueResult;
@@ -99,14 +99,14 @@ final class Queue {
         return !isClosed;
     }
 
-    /** The counts of about a second ago. Any thread. */
+    /** The counts from about a second ago. Thread-safe. */
     @Nullable QueueCounts published() {
         return published;
     }
 
     /**
-     * Applies what time, the log and the settings have changed. Returns whether the queue can
-     * serve.
+     * Applies elapsed time and changes to the log and the settings. Returns whether the queue can
+     * serve requests.
      */
     boolean refresh() {
         PartitionView now = partition.view();
@@ -137,7 +137,7 @@ final class Queue {
         }
     }
 
-    /** Does all that can be done now, and arranges to be called again. */
+    /** Does all work that is currently possible, and schedules the next step. */
     void step() {
         if (!refresh()) {
             return;
@@ -150,7 +150,7 @@ final class Queue {
             afterScan.remove().run();
         }
         long nowMs = ports.stopwatchMs();
-        // Keys are expensive to read again, so they stay while workers are fetching.
+        // Keys are expensive to reread, so they are kept while workers are fetching.
         if (!isScanning && (!state.settings().isOrdered() || nowMs - fetchedMs >= TIMER_MS_MAX)) {
             state.forgetReadAhead();
         }
@@ -217,7 +217,7 @@ final class Queue {
     private void onWritten(@Nullable Rejected error) {
         if (error == null
                 ? isDeleted && writes.isIdle()
-                : error.reason() == Rejection.FENCED_LEADER_EPOCH) {
+                : error.reason() == ErrorCode.FENCED_LEADER_EPOCH) {
             close();
         } else {
             step();
@@ -293,7 +293,7 @@ final class Queue {
                 isScanning = true;
                 timer.at(ports.stopwatchMs(), ports.stopwatchMs());
             }
-            // What this worker was not given may suit the next one in line.
+            // Records that this worker did not receive may suit the next waiting one.
             return !demand.equals(fetch.demand) || (worker != null && !isScanning);
         }
         deliver(fetch, demand, delivery);
@@ -303,7 +303,7 @@ final class Queue {
     Rejected onUnreadable(IOException e) {
         partition.onUnreadable(e);
         return new Rejected(
-                Rejection.KAFKA_STORAGE_ERROR,
+                ErrorCode.KAFKA_STORAGE_ERROR,
                 partition.id() + " cannot be read: " + e.getMessage());
     }
 
@@ -352,7 +352,7 @@ final class Queue {
     QueueResult reset(long offset) {
         if (offset < 0 || offset > view.highWatermark()) {
             return QueueResult.failed(
-                    Rejection.OFFSET_OUT_OF_RANGE,
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
                     "offset %d is outside %s: use %d to %d"
                             .formatted(
                                     offset,

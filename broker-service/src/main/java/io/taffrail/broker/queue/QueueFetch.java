@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request for records from several partitions. It visits them in turn, and waits at all of them
- * if none has records. Any thread.
+ * One request for records from several partitions. It visits them in turn, and waits on all of them
+ * if none has records. Thread-safe.
  */
 public final class QueueFetch {
 
@@ -77,7 +77,7 @@ public final class QueueFetch {
         update(() -> isExpired = true);
     }
 
-    /** What is still wanted, or null. */
+    /** The remaining demand, or null if the fetch needs no more records. */
     synchronized @Nullable Demand remaining() {
         if (isClosed
                 || hasLastAttempt
@@ -97,9 +97,8 @@ public final class QueueFetch {
     }
 
     /**
-     * Reserves room for a delivery, which {@link #confirm} must follow.
-     *
-     * @param basis what {@link #remaining} returned before the records were acquired
+     * Reserves room for a delivery; {@link #confirm} must be called afterwards.
+     * @param basis the result of {@link #remaining} before the records were acquired
      */
     synchronized boolean offer(Demand basis, Delivery delivery) {
         // A last attempt is sent alone, so that another partition's poison record cannot fail it.

@@ -7,7 +7,7 @@ import io.taffrail.broker.storage.read.LogView;
 import io.taffrail.broker.storage.read.TimestampOffset;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.metadata.UnreadableMetadata;
 import io.taffrail.protocol.wire.QueueKey;
@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes over the stored state of a queue, or creates it, and runs the requests that waited. */
+/** Takes over or creates the stored state of a queue, then runs the waiting requests. */
 final class QueueLoad {
 
     private static final long TIMEOUT_MS = 4_000;
@@ -61,7 +61,9 @@ final class QueueLoad {
         }
     }
 
-    /** Null, after failing the load, if this broker no longer leads. */
+    /**
+     * The leader's view. Fails the load and returns null if this broker is no longer the leader.
+     */
     private @Nullable PartitionView leading() {
         PartitionView view = partition.view();
         if (view == null || !leads(view, leaderEpoch < 0 ? view.leaderEpoch() : leaderEpoch)) {
@@ -109,7 +111,7 @@ final class QueueLoad {
         } else {
             fail(
                     new Rejected(
-                            Rejection.GROUP_ID_NOT_FOUND,
+                            ErrorCode.GROUP_ID_NOT_FOUND,
                             "group %s has no queue on %s: create it first"
                                     .formatted(key.group(), partition.id())));
         }
@@ -180,7 +182,7 @@ final class QueueLoad {
                                             if (error == null) {
                                                 loaded.accept(result.state());
                                             } else if (error.reason()
-                                                    == Rejection.FENCED_LEADER_EPOCH) {
+                                                    == ErrorCode.FENCED_LEADER_EPOCH) {
                                                 fail(notLeading(partition));
                                             } else {
                                                 retry(error.message());
@@ -206,7 +208,7 @@ final class QueueLoad {
 
     private Rejected unavailable(String why) {
         return new Rejected(
-                Rejection.OFFSET_NOT_AVAILABLE,
+                ErrorCode.OFFSET_NOT_AVAILABLE,
                 "the state of group %s in %s is not available: %s"
                         .formatted(key.group(), partition.id(), why));
     }
@@ -248,7 +250,7 @@ final class QueueLoad {
 
     static Rejected notLeading(Partition partition) {
         return new Rejected(
-                Rejection.NOT_LEADER_OR_FOLLOWER,
+                ErrorCode.NOT_LEADER_OR_FOLLOWER,
                 "this broker no longer serves the queue on "
                         + partition.id()
                         + ": refresh the metadata and retry");

@@ -13,7 +13,10 @@ final class QueueMemory {
     private static final int QUEUE_BYTES = 2048;
     private static final int RECORD_BYTES = 320;
 
-    /** What a queue can track even without memory, so that every queue makes progress. */
+    /**
+     * The number of records that a queue can track even if the pool is exhausted, so that every
+     * queue makes progress.
+     */
     private static final int RECORDS_MIN = 64;
 
     private final SharedPool pool;

@@ -18,8 +18,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What queues need from their broker. Every future completes, normally and within a few seconds.
- *
+ * The broker services that queues need. Every future completes normally within a few seconds.
  * @param toBroker sends a change to the leader of its state partition
  * @param createStateTopic may be called repeatedly
  */

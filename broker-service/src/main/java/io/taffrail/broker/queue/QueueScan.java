@@ -8,7 +8,7 @@ import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.KeyHash;
 import java.io.IOException;
 
-/** One pass over the log, which tells the state machine what is there and collects a delivery. */
+/** One pass over the log, which feeds records to the state machine and collects a delivery. */
 final class QueueScan {
 
     /** Limits how long one pass occupies the partition's loop. */
@@ -86,7 +86,7 @@ final class QueueScan {
         }
     }
 
-    /** Fills the delivery. Even after an exception, it lists all that was locked. */
+    /** Fills the delivery. Even after an exception, it lists all records that were locked. */
     void collect(Delivery delivery, int bytesMax, boolean needsOneBatch) throws IOException {
         long next = 0;
         long bytes = 0;
@@ -145,7 +145,7 @@ final class QueueScan {
                 || (settings.isReadCommitted() && aborted.contain(batch));
     }
 
-    /** Learns missing keys, and finishes the offsets that compaction has removed. */
+    /** Reads missing keys, and finishes the offsets that compaction has removed. */
     private void examine() throws IOException {
         if (hasNothingToDeliver()) {
             state.skip(batch.baseOffset(), batch.lastOffset());

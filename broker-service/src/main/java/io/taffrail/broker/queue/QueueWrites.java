@@ -1,7 +1,7 @@
 package io.taffrail.broker.queue;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.wire.QueueStateResult;
 import java.util.ArrayDeque;
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class QueueWrites {
 
     /**
-     * A successful write proves for this long, from when it was sent, that no other leader delivers
-     * records: a new leader waits as long after it has taken over the state.
+     * For this long after it was sent, a successful write proves that no other leader delivers
+     * records: a new leader waits equally long after it has taken over the state.
      */
     static final long LEASE_MS = 200;
 
@@ -126,7 +126,7 @@ final class QueueWrites {
         } else if (!isStored(written)) {
             failure =
                     new Rejected(
-                            Rejection.REQUEST_TIMED_OUT,
+                            ErrorCode.REQUEST_TIMED_OUT,
                             "the state of the share group cannot be stored now, so the outcome is unknown: "
                                     + error.message());
             while (!waiting.isEmpty()

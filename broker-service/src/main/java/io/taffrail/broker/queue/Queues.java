@@ -9,7 +9,7 @@ import io.taffrail.broker.queue.state.Totals;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.protocol.records.DeadLetter;
@@ -32,8 +32,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues of the partitions that this broker leads. A queue is loaded by its first request. Any
- * thread.
+ * The queues of the partitions that this broker leads. A queue is loaded by its first request.
+ * Thread-safe.
  */
 public final class Queues {
 
@@ -99,10 +99,10 @@ public final class Queues {
     }
 
     /**
-     * Runs the task on the partition's loop once the queue is loaded, or reports why it cannot.
-     *
-     * @param afterwards runs on that loop when the task has run or has begun to wait
-     * @return false if it failed at once, without {@code afterwards}
+     * Runs the task on the partition's loop once the queue is loaded, or reports why it cannot be
+     * loaded.
+     * @param afterwards runs on that loop when the task has run or has started to wait
+     * @return false if it failed immediately, in which case {@code afterwards} does not run
      */
     boolean submit(
             QueueKey key,
@@ -169,17 +169,17 @@ public final class Queues {
                 });
     }
 
-    /** The member's session has ended. */
+    /** Releases the records of a member whose session has ended. */
     public void releaseAll(QueueKey key, String holder) {
         ifOpen(key, queue -> queue.releaseAll(holder));
     }
 
-    /** The session of a gateway's worker has ended. */
+    /** Releases the records of a gateway worker whose session has ended. */
     public void releaseAll(QueueKey key, WorkerLocks worker, Acknowledgement.Type type) {
         ifOpen(key, queue -> queue.state().releaseAll(worker, type, ports.stopwatchMs()));
     }
 
-    /** The delivery was never sent. */
+    /** Returns the records of a delivery that was never sent. */
     public void giveBack(QueueKey key, String holder, Delivery delivery) {
         ifOpen(key, queue -> queue.giveBack(holder, delivery));
     }
@@ -247,7 +247,7 @@ public final class Queues {
                 ? change(key, Creation.EARLIEST, _ -> QueueResult.DONE)
                 : CompletableFuture.completedFuture(
                         QueueResult.failed(
-                                Rejection.OFFSET_NOT_AVAILABLE,
+                                ErrorCode.OFFSET_NOT_AVAILABLE,
                                 "broker %d does not have the settings of group %s yet: retry"
                                         .formatted(ports.localId(), key.group())));
     }
@@ -261,7 +261,7 @@ public final class Queues {
                             return QueueResult.DONE;
                         })
                 .thenApply(result ->
-                        result.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND)
+                        result.hasFailedWith(ErrorCode.GROUP_ID_NOT_FOUND)
                                 ? QueueResult.UNCHANGED
                                 : result)
                 .thenCompose(result ->
@@ -282,7 +282,7 @@ public final class Queues {
         delivered.add(records);
     }
 
-    /** Since the broker started. */
+    /** The totals since the broker started. */
     public Totals totals() {
         return Objects.requireNonNull(totals.get());
     }

@@ -3,7 +3,7 @@ package io.taffrail.broker.queue;
 import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import io.taffrail.broker.partition.Partitions;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes changes to the leader of their state partition, and serves those that this broker leads.
- * Any thread.
+ * Routes changes to the leader of their state partition, and applies those for partitions that this
+ * broker leads. Thread-safe.
  */
 public final class StateStore {
 
@@ -43,7 +43,7 @@ public final class StateStore {
         if (isLoad && source != null && source.leaderEpoch() != leaderEpoch) {
             return CompletableFuture.completedFuture(
                     QueueStateResult.failed(
-                            Rejection.FENCED_LEADER_EPOCH, "the leader epoch has changed"));
+                            ErrorCode.FENCED_LEADER_EPOCH, "the leader epoch has changed"));
         }
         var change =
                 new QueueStateChange(
@@ -60,7 +60,7 @@ public final class StateStore {
         if (owner == null || !owner.hasLeader()) {
             return CompletableFuture.completedFuture(
                     QueueStateResult.failed(
-                            Rejection.OFFSET_NOT_AVAILABLE,
+                            ErrorCode.OFFSET_NOT_AVAILABLE,
                             QueueStateTopic.NAME
                                     + (owner == null
                                             ? " is being created"
@@ -112,7 +112,7 @@ public final class StateStore {
 
     private QueueStateResult notLeading() {
         return QueueStateResult.failed(
-                Rejection.NOT_LEADER_OR_FOLLOWER,
+                ErrorCode.NOT_LEADER_OR_FOLLOWER,
                 "broker %d does not lead that partition of %s"
                         .formatted(ports.localId(), QueueStateTopic.NAME));
     }

@@ -7,7 +7,7 @@ import io.taffrail.broker.partition.PendingAppend;
 import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -44,7 +44,7 @@ final class StateTable {
     private static final long REPLICATION_MS = 2_000;
 
     /**
-     * @param metadataIndex of an image that has the entry's topic
+     * @param metadataIndex the index of an image that contains the entry's topic
      */
     @SuppressWarnings("ArrayRecordComponent")
     private record Entry(
@@ -81,19 +81,19 @@ final class StateTable {
         if (!isLoaded || image.topic(key.topicId()) == null) {
             done.accept(
                     QueueStateResult.failed(
-                            Rejection.OFFSET_NOT_AVAILABLE,
+                            ErrorCode.OFFSET_NOT_AVAILABLE,
                             partition.id()
                                     + " "
                                     + (isLoaded ? "does not know the topic yet" : obstacle)));
         } else if (isFenced(change, stored)) {
             done.accept(
                     QueueStateResult.failed(
-                            Rejection.FENCED_LEADER_EPOCH,
+                            ErrorCode.FENCED_LEADER_EPOCH,
                             "another leader has taken over the state"));
         } else if (stored == null && change.state().length > 0 && ports.memory().isExhausted()) {
             done.accept(
                     QueueStateResult.failed(
-                            Rejection.OFFSET_NOT_AVAILABLE,
+                            ErrorCode.OFFSET_NOT_AVAILABLE,
                             "there is no memory for another queue (pool queue_state): delete unused groups, or increase TAFFRAIL_HEAP"));
         } else {
             if (stored == null || isNewer(change, stored)) {
@@ -173,7 +173,7 @@ final class StateTable {
                                 done.accept(
                                         result instanceof AppendResult.Refused refused
                                                 ? QueueStateResult.failed(
-                                                        Rejection.OFFSET_NOT_AVAILABLE,
+                                                        ErrorCode.OFFSET_NOT_AVAILABLE,
                                                         refused.rejected().message())
                                                 : new QueueStateResult(null, state))));
     }

@@ -20,14 +20,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code broker-checkpoint}: what the next start must know about this run, the same in every log
- * directory. See {@code docs/formats/log-directory.md} for the lines and {@link Checkpoint} for
- * crashes.
- *
+ * The {@code broker-checkpoint} file: the state of this run that the next start needs, identical in
+ * every log directory. See {@code docs/formats/log-directory.md} for the format and {@link
+ * Checkpoint} for crash safety.
  * @param incarnations the latest processes that used the directory, oldest first
- * @param stopping those of them that have requested a controlled shutdown
+ * @param stopping the incarnations that have requested a controlled shutdown
  * @param absent the broker's directories that could not be opened in this run
- * @param topics those whose offsets the other checkpoints hold, which name topics by name alone
+ * @param topics the IDs of the topics in the offset checkpoints, which identify topics only by name
  * @param unsynced topics whose records were acknowledged without a sync in this run
  */
 record BrokerCheckpoint(
@@ -41,7 +40,7 @@ record BrokerCheckpoint(
 
     private static final String FILE = "broker-checkpoint";
 
-    /** Values of the metadata that only grow. */
+    /** Metadata values that only increase. */
     record Seen(long index, long nodeEpoch, long nextProducerId, long timeMs) {
 
         static Seen of(MetadataImage image, int nodeId) {
@@ -140,7 +139,10 @@ record BrokerCheckpoint(
         Checkpoint.write(disk, directory.resolve(FILE), lines);
     }
 
-    /** An empty file says that the broker could not write, which a missing one would not. */
+    /**
+     * An empty file shows that the broker could not write the checkpoint, which a missing file
+     * would not.
+     */
     static void blank(Disk disk, Path directory) throws IOException {
         try (var file = disk.open(directory.resolve(FILE))) {
             file.truncate(0);

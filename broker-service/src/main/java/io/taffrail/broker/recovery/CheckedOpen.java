@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens a log, and puts it in doubt if it lacks records that its checkpoints say it had. */
+/** Opens a log, and marks it as in doubt if it lacks records that its checkpoints record. */
 public final class CheckedOpen {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckedOpen.class);

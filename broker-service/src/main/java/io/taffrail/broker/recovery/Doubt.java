@@ -3,14 +3,13 @@ package io.taffrail.broker.recovery;
 import io.taffrail.kernel.metadata.LogReport.Condition;
 
 /**
- * Why a replica may lack records. It serves nothing until the controller has taken that into
- * account.
- *
- * @param committedEnd records were committed up to this offset at least
+ * Why a replica may lack records. The replica serves no requests until the controller has taken
+ * this into account.
+ * @param committedEnd records were committed at least up to this offset
  */
 public record Doubt(Condition condition, long committedEnd) {
 
-    /** Both reasons. */
+    /** Combines two doubts. */
     Doubt and(Doubt other) {
         return new Doubt(
                 condition.compareTo(other.condition) >= 0 ? condition : other.condition,

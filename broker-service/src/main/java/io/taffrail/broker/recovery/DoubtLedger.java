@@ -26,10 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of a broker that are in doubt, and what the next start needs to find more of them. A
- * doubt is durable before its evidence is overwritten. Its end is written with the next checkpoint:
- * a doubt that returns after a crash only costs another report. Below level {@link
- * RulesLevels#REPLICA_REPORTS} there are no doubts and no file.
+ * Tracks the broker's replicas that are in doubt, and the state that the next start needs to detect
+ * others. A doubt is durable before its evidence is overwritten. Its resolution is written with the
+ * next checkpoint: a doubt that reappears after a crash only costs another report. Below level
+ * {@link RulesLevels#REPLICA_REPORTS} there are no doubts and no file.
  */
 public final class DoubtLedger {
 
@@ -81,7 +81,7 @@ public final class DoubtLedger {
                 stopping.add(registered.incarnationId());
             }
 
-            // Still the broker's, so that an empty directory in their place is recognized.
+            // They remain registered, so that an empty directory in their place is detected.
             registered.logDirectories().stream()
                     .filter(id -> check.absent.contains(id) || check.isUnopened(id, dirs))
                     .forEach(absent::add);
@@ -91,7 +91,7 @@ public final class DoubtLedger {
                 earlier.stream().skip(Math.max(0, earlier.size() - INCARNATIONS_MAX)).toList();
     }
 
-    /** Finds the doubts of a start and makes them durable. To be called before the registration. */
+    /** Detects the doubts at startup and makes them durable. Call before the broker registers. */
     public static DoubtLedger begin(LogDirs dirs, StartCheck check, UUID incarnation)
             throws IOException {
         var ledger = new DoubtLedger(dirs, check, incarnation);
@@ -110,7 +110,7 @@ public final class DoubtLedger {
         if (!ledger.isEnabled() || ledger.isDurable()) {
             ledger.inEach(each -> each.damagedJournals().markReported());
         }
-        // A copy that an operator puts back must obey the start offset of the missing log.
+        // A copy that an operator restores must respect the start offset of the missing log.
         Predicate<PartitionName> isAwaited =
                 name -> {
                     TopicImage topic = check.image.topic(name.topic());
@@ -123,7 +123,8 @@ public final class DoubtLedger {
     }
 
     /**
-     * A directory that lacks this run's incarnation would pass for an older copy at the next start.
+     * A directory that lacks this run's incarnation would be mistaken for an older copy at the next
+     * start.
      */
     private void excludeFailedDirectories() throws IOException {
         if (dirs.leastUsed() == null) {
@@ -183,9 +184,8 @@ public final class DoubtLedger {
     }
 
     /**
-     * To be called before partitions act on an image.
-     *
-     * @param unsyncedTopics topics that acknowledge without a sync from now on
+     * Call before the partitions apply an image.
+     * @param unsyncedTopics the topics that acknowledge without a sync as of this image
      */
     public synchronized void follow(MetadataImage next, Set<UUID> unsyncedTopics) {
         boolean wasEnabled = isEnabled();
@@ -200,10 +200,9 @@ public final class DoubtLedger {
     }
 
     /**
-     * To be called before a controlled shutdown is requested.
-     *
-     * @return false if no directory could record that, so that it would look like an older copy
-     *     later
+     * Call before requesting a controlled shutdown.
+     * @return false if no directory could record the shutdown, so that they would later look like
+     * older copies
      */
     public synchronized boolean prepareShutdown() {
         stopping.add(incarnations.getLast());
@@ -211,7 +210,7 @@ public final class DoubtLedger {
         return !isEnabled() || isDurable();
     }
 
-    /** Writes the offset checkpoints, and then what belongs to them. */
+    /** Writes the offset checkpoints, then the matching broker checkpoint. */
     public void checkpoint(Runnable offsets) {
         Set<UUID> held = heldTopics();
         offsets.run();

@@ -35,13 +35,15 @@ public final class StartCheck {
     final int nodeId;
     final MetadataImage image;
 
-    /** By log directory; a directory that is new or of a lower level has none. */
+    /** By log directory; a directory that is new or from a lower feature level has none. */
     final Map<Path, BrokerCheckpoint> checkpoints = new LinkedHashMap<>();
 
-    /** Directories whose checkpoint cannot be read, so that nothing is known of their last run. */
+    /**
+     * Directories whose checkpoint is unreadable, so that nothing is known about their last run.
+     */
     final Set<Path> unverified = new HashSet<>();
 
-    /** Directories that the broker was registered with, that are missing and not given up. */
+    /** Registered directories that are missing and have not been abandoned. */
     final Set<UUID> absent = new TreeSet<>();
 
     /** Whether all directories were replaced without an operator's confirmation. */
@@ -64,7 +66,7 @@ public final class StartCheck {
     }
 
     /**
-     * @param image the metadata before this process has registered
+     * @param image the metadata from before this process registered
      * @throws IOException with the reason and the remedy, if the broker must not start
      */
     public static StartCheck run(
@@ -148,7 +150,7 @@ public final class StartCheck {
                             .stream()
                             .filter(name -> !isOnAnotherDisk(name))
                             .toList();
-            // A replaced machine rejoins by itself if other brokers have everything.
+            // A replaced machine rejoins automatically if other brokers have all its records.
             isReplaced = ids.isEmpty() && !hasUnusable && needed.isEmpty();
             if (!isReplaced) {
                 throw rejection(
@@ -218,13 +220,13 @@ public final class StartCheck {
         }
     }
 
-    /** Whether a directory with that id is there and could not be opened. */
+    /** Whether a directory with that ID exists but could not be opened. */
     boolean isUnopened(UUID directoryId, LogDirs dirs) {
         return dirs.unopened().keySet().stream()
                 .anyMatch(path -> directoryId.equals(ids.get(path)));
     }
 
-    /** Whether the process that the controller knows has used this very directory. */
+    /** Whether the process registered with the controller has used this copy of the directory. */
     boolean isOfLastRun(Path path, UUID directoryId) {
         NodeImage registered = image.node(nodeId);
         BrokerCheckpoint checkpoint = checkpoints.get(path);

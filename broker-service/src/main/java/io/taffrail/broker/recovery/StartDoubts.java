@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which replicas may lack records, as far as that shows at a start without opening a log. */
+/** Determines at startup, without opening any log, which replicas may lack records. */
 final class StartDoubts {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartDoubts.class);
@@ -29,7 +29,7 @@ final class StartDoubts {
         this.dirs = dirs;
     }
 
-    /** A disk that was given up and returns has logs that other disks have by now. */
+    /** An abandoned disk that returns has logs that now also exist on other disks. */
     void setAsideDuplicates() throws IOException {
         var kept = new HashMap<PartitionName, LogDirectory>();
         for (LogDirectory directory : dirs.directories()) {
@@ -83,7 +83,7 @@ final class StartDoubts {
                 doubt = doubt == null ? earlier : doubt.and(earlier);
             }
         }
-        // An only replica has nothing to be compared with; a log is created when first used.
+        // A sole replica has nothing to be compared with, and a log is created on first use.
         boolean isMoot =
                 doubt == null
                         || (partition.replicas().size() == 1

@@ -1,6 +1,6 @@
 /**
- * What happened to a broker's disks and to the metadata while the broker was stopped: the checks at
- * its start, and which replicas are in doubt. Safe on any thread.
+ * Detects changes to a broker's disks and to the metadata while the broker was stopped: the startup
+ * checks, and the replicas that are in doubt. Thread-safe.
  */
 @NullMarked
 package io.taffrail.broker.recovery;

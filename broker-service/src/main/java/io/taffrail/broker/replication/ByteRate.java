@@ -3,16 +3,16 @@ package io.taffrail.broker.replication;
 import io.taffrail.kernel.runtime.Clock;
 
 /**
- * Keeps what is sent under a rate: whatever was sent has to be paid for with time before more may
- * be. One answer can be larger than a second's worth, so the rate holds on average.
+ * A byte rate limiter. After bytes are sent, the caller must wait for as long as the rate requires
+ * for them. One response can exceed a second's quota, so the rate holds only on average.
  *
- * <p>Safe on any thread.
+ * <p>Thread-safe.
  */
 public final class ByteRate {
 
     static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** How long to wait when nothing may be sent at all. */
+    /** The wait time when the rate is zero. */
     private static final long NEVER_MS = 1_000;
 
     private final Clock clock;
@@ -24,7 +24,7 @@ public final class ByteRate {
         this.paidAtNs = clock.nanoTime();
     }
 
-    /** A new rate forgives what an old one had run up. */
+    /** Sets the rate. A change clears the wait time accumulated under the old rate. */
     public synchronized void limit(long newBytesPerS) {
         if (newBytesPerS != bytesPerS) {
             bytesPerS = newBytesPerS;
@@ -45,7 +45,7 @@ public final class ByteRate {
         paidAtNs = fromNs + (long) (bytes * 1e9 / bytesPerS);
     }
 
-    /** How many milliseconds to wait before more may be sent; 0 for none. */
+    /** The milliseconds to wait before sending more; 0 if none. */
     public synchronized long waitMs() {
         if (bytesPerS == UNLIMITED) {
             return 0;

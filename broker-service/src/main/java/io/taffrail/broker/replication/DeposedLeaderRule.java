@@ -4,24 +4,27 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 
 /**
- * When a leader that is told nothing has to take it that another leads in its place (decision 29).
- * Controllers that are silent are not enough, since they may all be down, and then every leader
- * goes on. But its followers keep asking for records as long as they know no other leader; when
- * they fall silent as well, they follow another leader, or cannot reach this broker.
- *
- * @param controllerSilenceMaxMs after so long without a word the controllers give leaderships away
+ * Decides when an isolated leader must assume that it has been replaced (decision 29). Losing
+ * contact with the controllers is not enough: they may all be down, and every leader then
+ * continues. Followers keep fetching as long as they know no other leader, so if they stop too,
+ * they either follow another leader or cannot reach this broker.
+ * @param controllerSilenceMaxMs the time without contact after which the controllers move a
+ * broker's leaderships
  * @param followerSilenceMaxMs several times the longest pause between two fetches of a follower
  */
 public record DeposedLeaderRule(long controllerSilenceMaxMs, long followerSilenceMaxMs) {
 
-    /** Whether the controllers have been silent for so long that they may have chosen another. */
+    /**
+     * Whether contact with the controllers has been lost for long enough that they may have elected
+     * another leader.
+     */
     public boolean isPossible(long controllerSilenceMs) {
         return controllerSilenceMs >= controllerSilenceMaxMs;
     }
 
     /**
-     * @param isr who may be elected, the leader among them
-     * @param silenceMs for how long a broker has not fetched from this one
+     * @param isr the electable replicas, including the leader
+     * @param silenceMs the time since a broker last fetched from this one
      */
     public boolean isLikely(
             long controllerSilenceMs, int leader, List<Integer> isr, IntToLongFunction silenceMs) {

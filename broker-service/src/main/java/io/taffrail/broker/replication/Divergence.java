@@ -1,27 +1,27 @@
 package io.taffrail.broker.replication;
 
 /**
- * Where two logs part. A leader says how far its own log goes in the last epoch that both may have;
- * what a follower has beyond that was never acknowledged, and goes (KIP-101, KIP-279, KIP-595).
+ * Finds where two logs diverge. The leader reports its end offset of the last epoch that both may
+ * have. The follower's records beyond it were never acknowledged and are truncated (KIP-101,
+ * KIP-279, KIP-595).
  */
 public final class Divergence {
 
     private Divergence() {}
 
-    /** An epoch and the first offset after it; (-1, -1) when a log knows no such epoch. */
+    /** An epoch and the first offset after it; (-1, -1) if the log has no such epoch. */
     public record EpochEnd(int epoch, long endOffset) {}
 
     /**
-     * The offset that the follower's log must end at. It may have to ask again from there, when it
-     * has never heard of the leader's epoch.
-     *
-     * @param leaders the leader's answer for the follower's last epoch
+     * The offset to which the follower must truncate. If it does not know the leader's epoch, it
+     * may need another round from there.
+     * @param leaders the leader's response for the follower's last epoch
      * @param followers the follower's own end of the leader's epoch
-     * @param endOffset where the follower's log ends
+     * @param endOffset the follower's log end offset
      */
     public static long truncationOffset(EpochEnd leaders, EpochEnd followers, long endOffset) {
         if (followers.epoch() < 0) {
-            // No epoch in common at all: everything that the leader does not start with goes.
+            // The logs share no epoch: truncate to the offset that the leader reported.
             return Math.min(Math.max(0, leaders.endOffset()), endOffset);
         }
         if (followers.epoch() != leaders.epoch()) {

@@ -3,16 +3,16 @@ package io.taffrail.broker.replication;
 /** Compares the leader epoch of a request with the one that this broker knows (KIP-320). */
 public enum EpochComparison {
     CURRENT,
-    /** This broker knows a later leader than the caller does. */
+    /** This broker knows a later leader epoch than the caller. */
     FENCED,
-    /** The caller knows a later leader than this broker does. */
+    /** The caller knows a later leader epoch than this broker. */
     UNKNOWN,
-    /** There is nothing here that could answer. */
+    /** This broker cannot serve the partition. */
     NOT_SERVING;
 
     /**
-     * @param known the epoch that this broker serves under, below 0 when it serves nothing
-     * @param named the epoch that the caller names, below 0 when it names none
+     * @param known this broker's leader epoch; negative if it does not serve the partition
+     * @param named the epoch in the request; negative if unspecified
      */
     public static EpochComparison of(int known, int named) {
         if (known < 0) {

@@ -1,16 +1,16 @@
 package io.taffrail.broker.replication;
 
 /**
- * What a leader knows of one follower: how far its log is durable, and when it last had all that
- * the leader had. A follower that has everything is in step however long ago it fetched, since
- * there was nothing to fetch; whether it is alive at all is the controller's to say.
+ * The leader's record of one follower: how far its log is durable, and when it was last caught up.
+ * A follower that has all records is in sync regardless of when it last fetched, because there was
+ * nothing to fetch. The controller decides whether it is alive.
  */
 final class FollowerProgress {
 
     /** The follower has not fetched yet in this epoch. */
     static final long UNKNOWN = -1;
 
-    /** Far enough from any reading, and no difference to one overflows. */
+    /** Far before any clock reading, yet small enough that differences do not overflow. */
     private static final long LONG_AGO_MS = Long.MIN_VALUE / 2;
 
     private long nodeEpoch = UNKNOWN;
@@ -20,7 +20,9 @@ final class FollowerProgress {
     private long fetchedMs;
     private long leaderEndWhenFetched = UNKNOWN;
 
-    /** An earlier end of the leader's log that the follower has yet to reach, and its time. */
+    /**
+     * An earlier end offset of the leader's log that the follower has yet to reach, and its time.
+     */
     private long goalOffset = UNKNOWN;
 
     private long goalMs;
@@ -28,14 +30,14 @@ final class FollowerProgress {
     private boolean wasRemovedWhileActive;
 
     /**
-     * @param caughtUpMs when it is taken to have been in step: now for a member of the ISR, which
-     *     thereby gets its time to show itself
+     * @param caughtUpMs when it is assumed to have been caught up: the current time for an ISR
+     * member, which gives it time for its first fetch
      */
     FollowerProgress(long caughtUpMs) {
         this.caughtUpMs = caughtUpMs;
     }
 
-    /** The registration that the last fetch came from, or {@link #UNKNOWN}. */
+    /** The node epoch of the last fetch, or {@link #UNKNOWN}. */
     long nodeEpoch() {
         return nodeEpoch;
     }
@@ -51,9 +53,8 @@ final class FollowerProgress {
     }
 
     /**
-     * The follower asks for what comes after the offset, because it has what is before on its disk.
-     *
-     * @return whether that is news; a fetch of an earlier incarnation is not
+     * Records a fetch, which implies that all records before its offset are on the follower's disk.
+     * @return false if the fetch is from an earlier incarnation and was ignored
      */
     boolean onFetch(
             long ofNodeEpoch,
@@ -67,7 +68,8 @@ final class FollowerProgress {
         if (fetchOffset >= leaderEndOffset) {
             caughtUpMs = nowMs;
         } else if (leaderEndWhenFetched != UNKNOWN && fetchOffset >= leaderEndWhenFetched) {
-            // It has all that there was when it asked last: a busy leader is never caught up with.
+            // It has reached the leader's end offset as of its previous fetch. Under load it never
+            // reaches the current one.
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
         }
         // Under heavy writes, a follower stays several fetches behind, but only for a short time.
@@ -86,7 +88,10 @@ final class FollowerProgress {
         return true;
     }
 
-    /** The leader's log grows beyond that end, so who had everything has it no longer. */
+    /**
+     * Called when the leader's log grows past that offset: a follower that had reached it was
+     * caught up until now.
+     */
     void onLeaderGrows(long endOffsetBefore, long nowMs) {
         if (durableEndOffset >= endOffsetBefore && !isAway) {
             caughtUpMs = nowMs;
@@ -94,8 +99,8 @@ final class FollowerProgress {
     }
 
     /**
-     * It was taken out of the ISR, so it may be dead: what it had counts for as long as there is
-     * nothing newer, and after that only what it fetches from now on.
+     * Called when the follower is removed from the ISR and may be dead. Its position counts as
+     * caught up only until the log grows; after that, only new fetches count.
      */
     void onAway() {
         isAway = true;
@@ -105,9 +110,10 @@ final class FollowerProgress {
     }
 
     /**
-     * It may have reported its log as unavailable. The second time without a fetch, its last
-     * position stops counting: on an idle partition it would join and leave the ISR without end.
-     * Once may be a short fencing, after which a waiting fetch is not repeated.
+     * The follower may have reported its log as unavailable. After a second removal without a
+     * fetch, its last position is discarded: on an idle partition it would join and leave the ISR
+     * endlessly. A single removal may be a short fencing, after which a waiting fetch is not
+     * repeated.
      */
     void onRemovedWhileActive() {
         if (wasRemovedWhileActive) {
@@ -116,7 +122,7 @@ final class FollowerProgress {
         wasRemovedWhileActive = true;
     }
 
-    /** Since when it has not had everything; 0 when it has, -1 when that is not known. */
+    /** The time since it was last caught up; 0 if it is, -1 if unknown. */
     long behindMs(long leaderEndOffset, long nowMs) {
         if (durableEndOffset >= leaderEndOffset) {
             return 0;
@@ -124,7 +130,7 @@ final class FollowerProgress {
         return caughtUpMs == LONG_AGO_MS ? UNKNOWN : Math.max(0, nowMs - caughtUpMs);
     }
 
-    /** Whether it lacks records, and has fetched or had everything within that time. */
+    /** Whether it lacks records, and has fetched or been caught up within that time. */
     boolean isCopying(long leaderEndOffset, long nowMs, long silenceMaxMs) {
         return durableEndOffset < leaderEndOffset
                 && nowMs - Math.max(fetchedMs, caughtUpMs) <= silenceMaxMs;
@@ -135,7 +141,7 @@ final class FollowerProgress {
         return fetchedMs - caughtUpMs;
     }
 
-    /** Whether it had everything at some time not longer ago than that. */
+    /** Whether it has been caught up within the given time. */
     boolean isInStep(long leaderEndOffset, long nowMs, long lagMaxMs) {
         return durableEndOffset >= leaderEndOffset || nowMs - caughtUpMs <= lagMaxMs;
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-sync replicas as the controller has decided them, and as the leader has asked for. While
- * it is not known whether a request was granted, both count: a replica that may be in the ISR must
- * have what is acknowledged, and one that may still be in it too (KIP-497).
+ * The ISR as the controller has decided it, and as the leader has proposed it. While a proposal is
+ * undecided, both count: every replica that may be in the ISR, whether joining or leaving, must
+ * have all acknowledged records (KIP-497).
  */
 final class IsrState {
 
@@ -32,7 +32,7 @@ final class IsrState {
         return proposed != null;
     }
 
-    /** Whether that replica may be counted on after the leader is gone. */
+    /** Whether that replica may be in the ISR, and so could be elected. */
     boolean mayContain(int replicaId) {
         List<Integer> wanted = proposed;
         return decided.contains(replicaId) || wanted != null && wanted.contains(replicaId);
@@ -42,15 +42,14 @@ final class IsrState {
         proposed = isr;
     }
 
-    /** The proposal was refused, and it is certain that it never will be granted. */
+    /** Drops a proposal that was rejected and can never be accepted. */
     void withdraw() {
         proposed = null;
     }
 
     /**
-     * The controller's decision, from whichever source it came first.
-     *
-     * @return whether it was newer than what was known
+     * Applies the controller's decision, from whichever source delivers it first.
+     * @return whether it was newer than the known state
      */
     boolean onDecided(int atPartitionEpoch, List<Integer> isr) {
         if (atPartitionEpoch <= partitionEpoch) {

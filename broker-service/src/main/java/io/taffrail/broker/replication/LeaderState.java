@@ -10,16 +10,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the replicas of a partition have got, as its leader knows it, and who of them is in sync.
- * The high watermark is the end of what every in-sync replica has durably; it never goes back while
- * this leader leads, and stands still while fewer are in sync than {@code min.insync.replicas} asks
- * for (KIP-966).
+ * The leader's record of the progress of a partition's replicas, and of which are in sync. The high
+ * watermark is the offset up to which every in-sync replica is durable. It never decreases under
+ * one leader, and does not advance while the ISR is smaller than {@code min.insync.replicas}
+ * (KIP-966).
  *
- * <p>Times are readings of a stopwatch in milliseconds.
+ * <p>Times are monotonic, in milliseconds.
  */
 public final class LeaderState {
 
-    /** Appends wait from this fraction of the lag that removes a follower from the ISR. */
+    /**
+     * Appends wait once a follower's lag exceeds this fraction of the lag that removes it from the
+     * ISR.
+     */
     private static final int PACE_DIVISOR = 10;
 
     /** How much longer a follower may lag while the leader cannot make appends wait. */
@@ -44,13 +47,14 @@ public final class LeaderState {
     private boolean isOutrunning;
 
     /**
-     * @param endOffset where the leader's log ends at the beginning of its epoch
-     * @param highWatermark what was known to be replicated before
-     * @param minInSyncReplicas the topic's setting; of a topic with fewer replicas, all are needed
-     * @param lagMaxMs {@code replica.lag.time.max.ms}: a follower that has not had everything for
-     *     so long is not in sync
-     * @param isActive whether the controller lets that broker serve; the leader waits for no other
-     *     to join, though it may still fetch while it shuts down (KIP-841)
+     * @param endOffset the leader's log end offset at the start of its epoch
+     * @param highWatermark the last known high watermark
+     * @param minInSyncReplicas the topic's setting; if the topic has fewer replicas, all are
+     * required
+     * @param lagMaxMs {@code replica.lag.time.max.ms}: a follower that has not been caught up for
+     * this long is out of sync
+     * @param isActive whether the controller allows a broker to serve; the leader does not wait for
+     * an inactive broker to join, although it may still fetch while it shuts down (KIP-841)
      */
     public LeaderState(
             int localId,
@@ -95,17 +99,17 @@ public final class LeaderState {
         return isr.partitionEpoch();
     }
 
-    /** The in-sync replicas that the controller has decided. */
+    /** The ISR as decided by the controller. */
     public List<Integer> isr() {
         return isr.decided();
     }
 
-    /** Whether so many are in sync that what is acknowledged is safe. */
+    /** Whether the ISR is large enough for acknowledged records to be safe. */
     public boolean hasEnoughInSync() {
         return isr.decided().size() >= neededInSync();
     }
 
-    /** {@code min.insync.replicas}, or all replicas where there are fewer. */
+    /** {@code min.insync.replicas}, or the number of replicas if that is lower. */
     public int neededInSync() {
         return assigned.neededInSync(minInSyncReplicas);
     }
@@ -114,7 +118,7 @@ public final class LeaderState {
         return !followers.isEmpty();
     }
 
-    /** Whether all is replicated again that was there when this leader's epoch began. */
+    /** Whether the high watermark has reached the start offset of this leader's epoch. */
     public boolean isSettled() {
         return highWatermark >= epochStartOffset;
     }
@@ -124,13 +128,13 @@ public final class LeaderState {
         return highWatermark;
     }
 
-    /** The topic's setting has changed. */
+    /** Applies a change of the topic's setting. */
     public boolean onMinInSyncReplicas(int min, long nowMs) {
         minInSyncReplicas = min;
         return advance(nowMs);
     }
 
-    /** The leader's own log has grown to that end. */
+    /** Records the leader's new log end offset. */
     public void onAppended(long newEndOffset, long nowMs) {
         for (FollowerProgress follower : followers.values()) {
             follower.onLeaderGrows(endOffset, nowMs);
@@ -139,8 +143,8 @@ public final class LeaderState {
     }
 
     /**
-     * Replicas need this log start offset to be in sync: an election must not bring back deleted
-     * records. A member of the ISR has {@code replica.lag.time.max.ms} to get it.
+     * Requires this log start offset of in-sync replicas, so that an election cannot restore
+     * deleted records. An ISR member has {@code replica.lag.time.max.ms} to reach it.
      */
     public void requireStart(long offset, long nowMs) {
         if (offset > startOffset) {
@@ -161,8 +165,7 @@ public final class LeaderState {
     }
 
     /**
-     * The leader's own log is durable up to that offset.
-     *
+     * Records that the leader's log is durable up to that offset.
      * @return whether the high watermark advanced
      */
     public boolean onLocalDurable(long offset, long nowMs) {
@@ -172,9 +175,9 @@ public final class LeaderState {
     }
 
     /**
-     * A follower asks for what comes after the offset, because it has what is before on its disk.
-     *
-     * @param nodeEpoch the follower's registration, so that a restarted one is told from its past
+     * Records a fetch, which implies that all records before its offset are on the follower's disk.
+     * @param nodeEpoch the epoch of the follower's registration, which distinguishes its
+     * incarnations
      * @param logStartOffset the log start offset on its disk
      * @return whether the high watermark advanced
      */
@@ -192,8 +195,7 @@ public final class LeaderState {
     }
 
     /**
-     * The controller has changed the partition under the same leader.
-     *
+     * Applies a change of the partition under the same leader.
      * @return whether the high watermark advanced
      */
     public boolean onChanged(PartitionImage image, long nowMs) {
@@ -213,10 +215,10 @@ public final class LeaderState {
         return advance(nowMs);
     }
 
-    /** The proposal will not be granted. The next one waits a little. */
+    /** Drops a rejected proposal, and delays the next one. */
     public boolean onProposalRefused(Proposal proposal, long nowMs, long pauseMs) {
         if (proposal.partitionEpoch() != isr.partitionEpoch()) {
-            // Old news: the partition has changed since, and there may be another proposal.
+            // Stale: the partition has changed since, and there may be another proposal.
             return false;
         }
         isr.withdraw();
@@ -225,13 +227,13 @@ public final class LeaderState {
     }
 
     /**
-     * @param members the new in-sync replicas, each with the registration that it was heard from
+     * @param members the proposed ISR, with the node epoch last seen from each replica
      */
     public record Proposal(int leaderEpoch, int partitionEpoch, Map<Integer, Long> members) {}
 
     /**
-     * The in-sync replicas to ask the controller for, when they are others than now; one request at
-     * a time. From here on every replica in it counts as in sync until there is an answer.
+     * The ISR to propose, if it differs from the current one and no proposal is pending. Every
+     * replica in it counts as in sync until the controller responds.
      */
     public @Nullable Proposal propose(long localNodeEpoch, long nowMs) {
         if (isr.isUndecided() || nowMs < refusedUntilMs) {
@@ -309,15 +311,14 @@ public final class LeaderState {
     }
 
     /**
-     * How far one follower is behind.
-     *
-     * @param endOffset after the last record that it has durably; -1 before it has fetched
-     * @param records offsets that it lacks; -1 before it has fetched
-     * @param ms since when it has not had everything; 0 when it has, -1 when that is not known
+     * The lag of one follower.
+     * @param endOffset its durable end offset; -1 before its first fetch
+     * @param records the number of offsets that it lacks; -1 before its first fetch
+     * @param ms the time since it was last caught up; 0 if it is, -1 if unknown
      */
     public record FollowerLag(long endOffset, long records, long ms) {}
 
-    /** How far each follower is behind, by its id. */
+    /** The lag of each follower by broker ID. */
     public Map<Integer, FollowerLag> lags(long nowMs) {
         Map<Integer, FollowerLag> lags = new HashMap<>();
         followers.forEach((id, follower) -> {

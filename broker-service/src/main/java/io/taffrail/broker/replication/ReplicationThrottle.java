@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Keeps the copying of new replicas from crowding out everything else (KIP-73): a broker sends, and
- * fetches, no more than its two rates allow for the replicas that their topics name. A replica in
- * sync is never held back, nor one that has everything up to the high watermark: producers wait for
- * the one, and for the other because it is about to join.
+ * Prevents the copying of new replicas from starving other traffic (KIP-73). For the replicas
+ * listed in their topics' settings, a broker sends and fetches no more than its leader and follower
+ * rates allow. An in-sync replica is never throttled, nor is one that has reached the high
+ * watermark and is about to join, because producers wait for both.
  *
- * <p>Safe on any thread.
+ * <p>Thread-safe.
  */
 public final class ReplicationThrottle {
 
@@ -31,13 +31,13 @@ public final class ReplicationThrottle {
     private final ByteRate asLeader;
     private final ByteRate asFollower;
 
-    /** The lists of topics as they are set; guarded by itself. */
+    /** The parsed throttled-replica lists of topics; guarded by itself. */
     private final Map<String, ThrottledReplicas> parsed = new HashMap<>();
 
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     /**
-     * During a rebalance, all new replicas are throttled, whether their topics name them or not.
+     * During a rebalance, all new replicas are throttled, whether or not their topics list them.
      */
     private volatile boolean isRebalancing;
 
@@ -47,7 +47,7 @@ public final class ReplicationThrottle {
         this.asFollower = new ByteRate(clock);
     }
 
-    /** With ever newer images. */
+    /** Call with images in order. */
     public void follow(MetadataImage next, EffectiveConfigs configs) {
         image = next;
         synchronized (parsed) {
@@ -67,9 +67,8 @@ public final class ReplicationThrottle {
     }
 
     /**
-     * Whether what this broker, which leads, sends to that follower counts.
-     *
-     * @param fetchOffset from where the follower reads
+     * Whether the data that this broker sends to that follower is throttled.
+     * @param fetchOffset the follower's fetch offset
      */
     public boolean countsAsLeader(
             UUID topicId, int partition, int follower, long fetchOffset, long highWatermark) {
@@ -81,10 +80,9 @@ public final class ReplicationThrottle {
     }
 
     /**
-     * Whether what this broker, which follows, fetches of that partition counts.
-     *
-     * @param fetchOffset from where it reads
-     * @param highWatermark the leader's, as far as this broker was told
+     * Whether the data that this broker fetches for that partition is throttled.
+     * @param fetchOffset this broker's fetch offset
+     * @param highWatermark the leader's last reported high watermark
      */
     public boolean countsAsFollower(
             UUID topicId, int partition, long fetchOffset, long highWatermark) {
@@ -95,12 +93,15 @@ public final class ReplicationThrottle {
                         || isListed(TopicConfigs.FOLLOWER_THROTTLED_REPLICAS, topicId, partition));
     }
 
-    /** Whether nothing that counts may be sent now. */
+    /** Whether the leader quota is currently exhausted. */
     public boolean isSpentAsLeader() {
         return asLeader.waitMs() > 0;
     }
 
-    /** After how many milliseconds to look again whether what counts may be sent; 0 for now. */
+    /**
+     * The milliseconds until throttled data may be sent or the quota should be rechecked; 0 for
+     * immediately.
+     */
     public long waitMsAsLeader() {
         return Math.min(LOOK_AGAIN_MS, asLeader.waitMs());
     }
@@ -113,7 +114,10 @@ public final class ReplicationThrottle {
         asFollower.used(bytes);
     }
 
-    /** After how many milliseconds to look again whether what counts may be fetched; 0 for now. */
+    /**
+     * The milliseconds until throttled data may be fetched or the quota should be rechecked; 0 for
+     * immediately.
+     */
     public long waitMsAsFollower() {
         return Math.min(LOOK_AGAIN_MS, asFollower.waitMs());
     }

@@ -1,6 +1,6 @@
 /**
- * The rules of replication without any I/O: which replicas are in sync, how far the high watermark
- * goes. Each object belongs to the loop of its partition.
+ * The replication rules, without I/O: ISR membership and the high watermark. Each object is
+ * confined to its partition's loop.
  */
 @NullMarked
 package io.taffrail.broker.replication;

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the keys or the values of a topic's records by their schema ids. Any thread asks; an id
- * that was found once is found again without a look into the registry.
+ * Validates the schema IDs of a topic's record keys or values. Thread-safe. Allowed IDs are cached,
+ * so that the registry is searched only once for each.
  */
 final class PartSchemas {
 
@@ -24,7 +24,7 @@ final class PartSchemas {
     private final SubjectRule rule;
     private volatile Allowed allowed = new Allowed(RegistryImage.EMPTY, NONE);
 
-    /** The ids in their order that were found in that image. */
+    /** The sorted IDs that were found to be allowed in that image. */
     private record Allowed(RegistryImage of, int[] ids) {
 
         boolean has(int id) {
@@ -89,7 +89,7 @@ final class PartSchemas {
         return isAllowed;
     }
 
-    /** What is wrong, as the end of a sentence about the record; null when nothing is. */
+    /** The violation, worded as the end of a sentence about the record; null if there is none. */
     @Nullable String objection(BatchReader record) {
         SchemaHeader header = header(record);
         String part = rule.isKey() ? "key" : "value";

@@ -15,10 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is registered, as far as the registry's topic was read.
- *
- * @param topicId of the topic
- * @param nextOffset all before it has been read
+ * The registry's state, as far as its topic has been read.
+ * @param topicId the ID of the registry's topic
+ * @param nextOffset the next offset to read
  */
 record RegistryCopy(UUID topicId, long nextOffset, RegistryImage image) {
 
@@ -28,7 +27,7 @@ record RegistryCopy(UUID topicId, long nextOffset, RegistryImage image) {
     private static final int RECORD_BYTES_MAX = 64 << 20;
     private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
 
-    /** Where to read on: from here, or from the start of a log that has not all of this. */
+    /** The state to continue from: this one, or an empty one if the log no longer matches it. */
     RegistryCopy within(Optional<Bounds> found) {
         if (found.isEmpty()) {
             return NOTHING;
@@ -43,7 +42,7 @@ record RegistryCopy(UUID topicId, long nextOffset, RegistryImage image) {
                 : new RegistryCopy(bounds.topicId(), bounds.startOffset(), RegistryImage.EMPTY);
     }
 
-    /** With the batches that follow; a last one that is cut off is left for the next time. */
+    /** Applies the next batches. An incomplete last batch is left for the next read. */
     RegistryCopy with(ByteBuffer batches) throws CorruptBatchException {
         RegistryImage next = image;
         long end = nextOffset;
@@ -76,7 +75,7 @@ record RegistryCopy(UUID topicId, long nextOffset, RegistryImage image) {
         try {
             return image.evolve(EntryCodec.read(key, bytes(record.value())));
         } catch (UnreadableEntry | RuntimeException e) {
-            // Any client may write there, and what it writes must not end a broker.
+            // Any client may write to the topic, and an invalid entry must not stop a broker.
             LOG.warn(
                     "offset {} of {} is not a valid entry: {}",
                     record.offset(),

@@ -14,24 +14,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the topic of the schema registry: some seconds after each other while a topic here asks for
- * schemas, and at once for those who ask. Who asks may refuse a record by the answer, so all that
- * was registered before the question must be known: the controller is asked who leads now, then the
- * leader where the topic ends, and then it is read up to there.
+ * Reads the schema registry's topic: every few seconds while a local topic requires schemas, and
+ * immediately on request. A caller may reject a record based on the result, so all schemas
+ * registered before the request must be known. The reader therefore refreshes the leader from the
+ * controller, requests the end offset from the leader, and reads up to it.
  *
- * <p>Any thread asks; all else happens on its loop.
+ * <p>Thread-safe; all work runs on its loop.
  */
 public final class RegistryReader {
 
-    /** For a new leader to be elected; producers send again what was refused for its want. */
+    /**
+     * Long enough for a leader election; producers retry the records that are rejected after it.
+     */
     private static final long WAIT_MS_MAX = 5_000;
 
     private static final long RETRY_MS = 50;
 
-    /** Between two answers, since a producer may go on sending what is registered nowhere. */
+    /**
+     * The minimum pause between two requested reads, because a producer may keep sending an
+     * unregistered schema.
+     */
     private static final long REST_MS = 5;
 
-    /** Only what was deleted for good is found by it. */
+    /** The periodic refresh is needed only to detect permanent deletions. */
     private static final long REFRESH_MS = 5_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryReader.class);
@@ -53,9 +58,9 @@ public final class RegistryReader {
     private record Question(CompletableFuture<Boolean> answer, Loop.Timer limit) {}
 
     /**
-     * @param loop for reading alone, since the first time may take long
-     * @param news asks the controller whether anything has changed; completes with false without an
-     *     answer
+     * @param loop a dedicated loop, because the first read may take long
+     * @param news refreshes the metadata from the controller; completes with false if there is no
+     * response
      */
     public RegistryReader(Loop loop, SchemaLog log, Supplier<CompletableFuture<Boolean>> news) {
         this.loop = loop;
@@ -63,12 +68,12 @@ public final class RegistryReader {
         this.news = news;
     }
 
-    /** What was read last. */
+    /** The most recently read state. */
     RegistryImage image() {
         return image;
     }
 
-    /** A topic asks for schemas. */
+    /** Starts following the registry, because a topic requires schemas. */
     void begin() {
         loop.execute(() -> {
             isFollowing = true;
@@ -76,7 +81,7 @@ public final class RegistryReader {
         });
     }
 
-    /** No topic does any more. */
+    /** Stops following the registry, because no topic requires schemas. */
     void end() {
         loop.execute(() -> {
             isFollowing = false;
@@ -94,7 +99,10 @@ public final class RegistryReader {
         }
     }
 
-    /** Completes with true when all that is registered by now is known, and soon in any case. */
+    /**
+     * Completes with true when all schemas registered so far are known, or with false after a
+     * timeout.
+     */
     CompletableFuture<Boolean> catchUp() {
         var answer = new CompletableFuture<Boolean>();
         loop.execute(() -> {
@@ -139,7 +147,7 @@ public final class RegistryReader {
             finish(asked);
             return;
         }
-        // An exception on the way is a failure to read, too, and no bug of the loop.
+        // Treat a thrown exception as a failed read, not as a bug in the loop.
         CompletableFuture.completedFuture(bounds.get())
                 .thenCompose(within -> log.read(within, soFar.nextOffset()))
                 .whenComplete((batches, failure) ->
@@ -190,7 +198,7 @@ public final class RegistryReader {
         }
     }
 
-    /** At once where an answer is waited for, and otherwise at the next time. */
+    /** Retries shortly if a request is waiting, otherwise at the next refresh. */
     private void tryAgain(Throwable failure) {
         if (!isFailing) {
             isFailing = true;

@@ -5,10 +5,9 @@ import io.taffrail.protocol.records.BatchReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a topic asks of its records by the schema registry.
- *
- * @param keys null where keys may be anything
- * @param values null where values may be
+ * The schema validation that a topic requires of its records.
+ * @param keys null if keys are not validated
+ * @param values null if values are not validated
  */
 record SchemaCheck(@Nullable PartSchemas keys, @Nullable PartSchemas values)
         implements RecordCheck {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What topics ask for by their settings. The registry is read while one of them does. */
+/** Creates schema checks from topic settings. The registry is read while any topic requires one. */
 public final class SchemaChecks implements TopicSchemas {
 
     private final RegistryReader registry;

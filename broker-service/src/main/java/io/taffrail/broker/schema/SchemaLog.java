@@ -5,25 +5,27 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** The topic of the schema registry, as its leader has it. */
+/** Reads the schema registry's topic from its leader. */
 public interface SchemaLog {
 
-    /** As Confluent's registry names it. It has one partition. */
+    /** The name that Confluent's registry uses. The topic has one partition. */
     String TOPIC = "_schemas";
 
     /**
-     * What can be read of it.
-     *
-     * @param topicId another one when the topic was deleted and created again
-     * @param leaderEpoch of the leader that has said so
-     * @param startOffset the first offset that is left
-     * @param endOffset all that was registered before is replicated, and before this offset
+     * The readable range of the topic.
+     * @param topicId changes if the topic is deleted and recreated
+     * @param leaderEpoch the epoch of the leader that reported the range
+     * @param startOffset the log start offset
+     * @param endOffset all earlier registrations are replicated and below this offset
      */
     record Bounds(UUID topicId, int leaderId, int leaderEpoch, long startOffset, long endOffset) {}
 
-    /** Asks the leader; empty when there is no such topic. Fails when it cannot say. */
+    /**
+     * Queries the leader; empty if the topic does not exist. Fails if the leader cannot provide the
+     * range.
+     */
     CompletableFuture<Optional<Bounds>> bounds();
 
-    /** Batches from that offset on, which lies within the bounds. Fails when there are none. */
+    /** Reads batches from an offset within the range. Fails if there are none. */
     CompletableFuture<ByteBuffer> read(Bounds within, long offset);
 }

@@ -8,19 +8,20 @@ import io.taffrail.schema.SubjectConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Under which subject the schemas of a topic's keys or values are registered. Clients name subjects
- * by strategies, and a broker knows as much as they do: the name of a record is in its schema.
+ * Determines the subject under which the schemas of a topic's keys or values must be registered.
+ * Clients derive subjects with naming strategies, and a broker can do the same, because the record
+ * name is in the schema.
  */
 record SubjectRule(Naming naming, String topic, boolean isKey) {
 
-    /** Confluent's strategies. */
+    /** Confluent's subject name strategies. */
     enum Naming {
         BY_TOPIC,
         BY_RECORD,
         BY_TOPIC_AND_RECORD;
 
         /**
-         * @param strategy the name of its class, with or without the package
+         * @param strategy the strategy's class name, with or without the package
          */
         static Naming of(String strategy) {
             return switch (strategy.substring(strategy.lastIndexOf('.') + 1).strip()) {
@@ -31,7 +32,10 @@ record SubjectRule(Naming naming, String topic, boolean isKey) {
         }
     }
 
-    /** Deleted versions count, since consumers still read by them until they are gone for good. */
+    /**
+     * Soft-deleted versions count, because consumers can use them until they are permanently
+     * deleted.
+     */
     boolean allows(RegistryImage registry, int schemaId) {
         for (RegisteredSchema schema : registry.versionsOf(Subject.DEFAULT_CONTEXT, schemaId)) {
             if (isOfSubject(registry, schema)) {

@@ -1,7 +1,6 @@
 /**
- * Which schemas a topic's records may have, as the topic of the schema registry has them. One loop
- * reads that topic while a topic here asks for schemas; the loops of partitions look at what it has
- * read.
+ * Validates records against the schemas in the schema registry's topic. One loop reads that topic
+ * while a local topic requires schemas; the partition loops use the state that it has read.
  */
 @NullMarked
 package io.taffrail.broker.schema;

@@ -3,9 +3,9 @@ package io.taffrail.broker.storage;
 import java.io.IOException;
 
 /**
- * Lowers the recovery point on disk before a log is cut, and has the journal forget the log. A
- * crash could otherwise leave a log that is half its old and half its new self before a point up to
- * which everything counts as whole.
+ * Lowers the recovery point on disk and invalidates the log's journal entries before the log is
+ * truncated. Otherwise a crash could leave a mix of old and new data below the recovery point,
+ * where everything is assumed to be intact.
  */
 public interface BeforeCut {
     void lowerRecoveryPoint(long offset) throws IOException;
@@ -13,6 +13,6 @@ public interface BeforeCut {
     /** Lowers only the offset up to which the log counts as compacted; durable on return. */
     void lowerCleanOffset(long offset) throws IOException;
 
-    /** Has the journal alone forget the log as it is now; any thread. */
+    /** Invalidates only the log's current journal entries. Thread-safe. */
     void forgetLog() throws IOException;
 }

@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A small text file that is replaced as a whole: a version, the number of lines, the lines.
+ * A small text file that is replaced atomically. It contains a version, the number of lines, and
+ * the lines.
  *
- * <p>Crash story: the new text is written and synced under another name, renamed over the old one,
- * and the directory is synced; at any moment one of the two is there entire. A count that does not
- * match the lines means that something else wrote the file.
+ * <p>Crash safety: the new text is written and synced under a temporary name and renamed over the
+ * old file, and the directory is synced, so one complete version always exists. A count that does
+ * not match the lines means that something else wrote the file.
  */
 public final class Checkpoint {
 
@@ -28,7 +29,7 @@ public final class Checkpoint {
         replace(disk, path, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Replaces a file in one step that survives a power loss. */
+    /** Replaces a file atomically and durably. */
     public static void replace(Disk disk, Path path, byte[] bytes) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + LogFiles.TEMPORARY);
         disk.delete(temporary);
@@ -40,7 +41,7 @@ public final class Checkpoint {
         disk.syncDirectory(path.resolveSibling(""));
     }
 
-    /** The lines, or none when there is no such file. */
+    /** The lines, or an empty list if the file does not exist. */
     public static List<String> read(Disk disk, Path path) throws IOException {
         if (!disk.exists(path)) {
             return List.of();

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Bytes that were once synced do not read as they were written. They are never served; where
- * another replica has them, they are written again ({@code SegmentRepair}).
+ * Previously synced bytes are corrupt. They are never served, and are rewritten if another replica
+ * has them ({@code SegmentRepair}).
  */
 public final class DamagedLogException extends IOException {
     private static final long serialVersionUID = 1L;
@@ -26,7 +26,7 @@ public final class DamagedLogException extends IOException {
         this.segmentBaseOffset = LogFiles.offsetOf(name, LogFiles.LOG);
     }
 
-    /** The first offset of the segment that is damaged, or -1 when its file was taken away. */
+    /** The base offset of the damaged segment, or -1 if its file has been removed. */
     public long segmentBaseOffset() {
         return segmentBaseOffset;
     }

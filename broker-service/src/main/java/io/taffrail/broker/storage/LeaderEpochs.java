@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Which leader epoch wrote from which offset on, so that a follower can find where its log parted
- * from the leader's (KIP-101, KIP-279). Immutable: readers get it with the view, the sync thread
- * writes it out while appends go on.
+ * The start offset of each leader epoch, which lets a follower find where its log diverged from the
+ * leader's (KIP-101, KIP-279). Immutable: readers get it with the view, and the sync thread writes
+ * it while appends continue.
  *
- * <p>On disk, in {@code leader-epoch-checkpoint}: a checkpoint of lines {@code epoch startOffset}.
- * It is synced before the records of a new epoch count as durable; what comes after the recovery
- * point is read from the batches themselves. The first line also holds the log start offset.
+ * <p>Stored in {@code leader-epoch-checkpoint} as lines of {@code epoch startOffset}. The file is
+ * synced before the records of a new epoch count as durable; epochs after the recovery point are
+ * read from the batches. The first line also holds the log start offset.
  */
 public final class LeaderEpochs {
 
@@ -59,11 +59,10 @@ public final class LeaderEpochs {
     }
 
     /**
-     * The largest epoch not above the one asked for, and where it ends. (-1, -1) when this log
-     * knows no such epoch; for an epoch newer than all, (-1, -1) as well, since its end is not
-     * known.
-     *
-     * @param logEndOffset where the newest epoch ends for now
+     * The largest epoch not above the requested one, and its end offset. Returns (-1, -1) if this
+     * log has no such epoch, or if the requested epoch is newer than all, because its end is
+     * unknown.
+     * @param logEndOffset the current end of the newest epoch
      */
     public EpochEnd endOffsetFor(int epoch, long logEndOffset) {
         if (epoch == latest() && epoch >= 0) {
@@ -73,7 +72,7 @@ public final class LeaderEpochs {
             return new EpochEnd(-1, -1);
         }
         if (epoch < epochs[0]) {
-            // Older than all we know: the follower must cut back to where our log starts.
+            // Older than all known epochs: the follower must truncate to the start of this log.
             return new EpochEnd(epoch, startOffsets[0]);
         }
         int slot = epochs.length - 1;
@@ -83,7 +82,7 @@ public final class LeaderEpochs {
         return new EpochEnd(epochs[slot], startOffsets[slot + 1]);
     }
 
-    /** With this epoch writing from this offset on. Entries that it contradicts are dropped. */
+    /** Adds an epoch that starts at this offset. Conflicting entries are dropped. */
     public LeaderEpochs with(int epoch, long startOffset) {
         if (epoch < 0 || epoch == latest()) {
             return this;
@@ -115,7 +114,9 @@ public final class LeaderEpochs {
                 && Arrays.equals(startOffsets, other.startOffsets);
     }
 
-    /** Without the epochs that end at or before the offset; the one that holds it starts there. */
+    /**
+     * Without the epochs that end at or before the offset; the epoch that contains it starts there.
+     */
     public LeaderEpochs startingAt(long startOffset) {
         int first = 0;
         while (first + 1 < epochs.length && startOffsets[first + 1] <= startOffset) {

@@ -4,30 +4,30 @@ import io.taffrail.protocol.records.StoredCompression;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic's settings as far as its logs care; Kafka's names and defaults, but for {@code
+ * The topic settings that apply to logs, with Kafka's names and defaults except for {@code
  * flush.messages}.
- *
- * @param segmentBytes {@code segment.bytes}: a segment rolls before it would grow over this
+ * @param segmentBytes {@code segment.bytes}: a segment rolls before it would exceed this size
  * @param segmentMs {@code segment.ms}: a segment rolls when its first record is this old
- * @param segmentJitterMs {@code segment.jitter.ms}: at most this much is taken off {@code
- *     segment.ms}, so that the logs of a node do not all roll at once
- * @param indexBytes {@code segment.index.bytes}: a segment also rolls when an index is this large
+ * @param segmentJitterMs {@code segment.jitter.ms}: the maximum subtracted from {@code segment.ms},
+ * so that a node's logs do not all roll at once
+ * @param indexBytes {@code segment.index.bytes}: a segment also rolls when an index reaches this
+ * size
  * @param indexIntervalBytes {@code index.interval.bytes}: log bytes between two index entries
- * @param maxMessageBytes {@code max.message.bytes}: the largest batch, as it comes
- * @param compression {@code compression.type}: how batches are stored; null leaves them as the
- *     producer packed them
+ * @param maxMessageBytes {@code max.message.bytes}: the maximum size of a batch as received
+ * @param compression {@code compression.type}: how batches are stored; null keeps the producer's
+ * compression
  * @param isLogAppendTime {@code message.timestamp.type} is {@code LogAppendTime}
  * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}
  * @param timestampAfterMaxMs {@code message.timestamp.after.max.ms}
- * @param retentionMs {@code retention.ms}, or -1 to keep without a limit
- * @param retentionBytes {@code retention.bytes}, or -1 for no bound
+ * @param retentionMs {@code retention.ms}, or -1 for no limit
+ * @param retentionBytes {@code retention.bytes}, or -1 for no limit
  * @param fileDeleteDelayMs {@code file.delete.delay.ms}: how long a deleted segment stays readable
- * @param flushMessages {@code flush.messages}: 1 (ours) syncs before an append counts as durable,
- *     and more leaves it to the operating system, as Kafka does by default
- * @param flushMs {@code flush.ms}: the longest that an append stays unsynced in that case
+ * @param flushMessages {@code flush.messages}: 1 (the default) syncs before an append counts as
+ * durable; higher values leave syncing to the operating system, as Kafka does by default
+ * @param flushMs {@code flush.ms}: the maximum time that an append stays unsynced in that case
  * @param isDeleted {@code cleanup.policy} contains {@code delete}
  * @param isCompacted {@code cleanup.policy} contains {@code compact}
- * @param recordCheck what producers' records are asked beyond that, or null
+ * @param recordCheck additional validation of produced records, or null
  */
 public record LogConfig(
         int segmentBytes,
@@ -83,9 +83,8 @@ public record LogConfig(
     }
 
     /**
-     * The age at which a segment rolls. Jitter takes off at most half of it.
-     *
-     * @param seed chooses the jitter
+     * The age at which a segment rolls. Jitter reduces it by at most half.
+     * @param seed determines the jitter
      */
     public long rollMs(long seed) {
         long ageMs = isCompacted ? Math.min(segmentMs, compaction.lagMaxMs()) : segmentMs;
@@ -104,12 +103,12 @@ public record LogConfig(
         return change().retentionMs(ms).retentionBytes(bytes).done();
     }
 
-    /** Starts from these settings and changes some. */
+    /** A builder initialized with these settings. */
     public Change change() {
         return new Change(this);
     }
 
-    /** Settings on their way from one configuration to the next. */
+    /** Builds a modified configuration. */
     public static final class Change {
         private int segmentBytes;
         private long segmentMs;

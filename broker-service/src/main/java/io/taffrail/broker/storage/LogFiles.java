@@ -3,7 +3,7 @@ package io.taffrail.broker.storage;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The names of a partition directory's files: an offset in 20 digits, and what it is. */
+/** The file names in a partition directory: a 20-digit offset and a suffix for the file type. */
 public final class LogFiles {
 
     public static final String LOG = ".log";
@@ -16,11 +16,11 @@ public final class LogFiles {
     public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
     public static final String PARTITION_METADATA = "partition.metadata";
 
-    /** What one segment is made of. */
+    /** The suffixes of one segment's files. */
     public static final List<String> OF_SEGMENT =
             List.of(LOG, OFFSET_INDEX, TIME_INDEX, ABORTED_INDEX);
 
-    /** A log file that takes the place of all segments in a range of offsets. */
+    /** A log file that replaces all segments in an offset range. */
     public static final String COVERING = ".compacted";
 
     private static final int DIGITS = 20;
@@ -36,7 +36,7 @@ public final class LogFiles {
         return "0".repeat(DIGITS - digits.length()) + digits;
     }
 
-    /** The name of a log file that covers the offsets from one up to another, which is excluded. */
+    /** The name of a log file that covers an offset range; the end is exclusive. */
     public static String covering(long fromOffset, long toOffset) {
         return digits(fromOffset) + "-" + digits(toOffset) + COVERING;
     }
@@ -49,7 +49,7 @@ public final class LogFiles {
         return Long.parseLong(covering, DIGITS + 1, 2 * DIGITS + 1, 10);
     }
 
-    /** The offset in a name of that kind, or -1 when the name is something else. */
+    /** The offset in a file name with that suffix, or -1 if the name does not match. */
     public static long offsetOf(String name, String suffix) {
         if (name.length() != DIGITS + suffix.length() || !name.endsWith(suffix)) {
             return -1;

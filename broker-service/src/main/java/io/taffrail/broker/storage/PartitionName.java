@@ -9,7 +9,9 @@ public record PartitionName(String topic, int partition) {
         return topic + "-" + partition;
     }
 
-    /** The partition that a directory belongs to, or null when it is none of a partition. */
+    /**
+     * The partition that a directory belongs to, or null if the name is not that of a partition.
+     */
     public static @Nullable PartitionName ofDirectory(String name) {
         int dash = name.lastIndexOf('-');
         if (dash <= 0) {
@@ -18,7 +20,7 @@ public record PartitionName(String topic, int partition) {
         try {
             int partition = Integer.parseInt(name, dash + 1, name.length(), 10);
             var parsed = new PartitionName(name.substring(0, dash), partition);
-            // Not "orders-01", which would pass for "orders-1".
+            // Reject "orders-01", which would be mistaken for "orders-1".
             return parsed.directoryName().equals(name) ? parsed : null;
         } catch (NumberFormatException e) {
             return null;

@@ -3,22 +3,22 @@ package io.taffrail.broker.storage;
 import io.taffrail.protocol.records.BatchReader;
 
 /**
- * What a topic asks of the records of its producers beyond what all topics ask. Apart from {@link
- * BatchValidator} since it knows more than the batch. The loops of all partitions of the topic ask.
+ * Topic-specific validation of produced records. It is separate from {@link BatchValidator} because
+ * it depends on state outside the batch. Called from the loops of all the topic's partitions.
  */
 public interface RecordCheck {
 
-    /** What a look at a record says. */
+    /** The result of validating a record. */
     enum Verdict {
         FITS,
-        /** It refers to what is not known here, though it may exist by now. */
+        /** The record refers to something that is unknown on this broker but may exist. */
         UNKNOWN,
         MISFIT
     }
 
-    /** Judges the record that the reader is at. Called for each record. */
+    /** Validates the reader's current record. Called for each record. */
     Verdict judge(BatchReader record);
 
-    /** Why that record does not fit, as the end of a sentence about it. */
+    /** The record's violation, worded as the end of a sentence about it. */
     String objection(BatchReader record);
 }

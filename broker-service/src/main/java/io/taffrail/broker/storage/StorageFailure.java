@@ -3,10 +3,10 @@ package io.taffrail.broker.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Told of what the disk under a log does. */
+/** Notified of failures of a log's disk. */
 @FunctionalInterface
 public interface StorageFailure {
 
-    /** It fails, which is final and told once. */
+    /** Called once; the failure is permanent. */
     void onFailure(Path directory, IOException failure);
 }

@@ -1,7 +1,8 @@
 /**
- * The storage engine. This package has what all its parts share: the configuration of a log, file
- * names, checkpoint files and leader epochs. Files are accessed only through {@code kernel.disk},
- * and records are bytes: no Kafka, Netty or Spring class is known here or in a sub-package.
+ * The storage engine. This package contains the parts that its sub-packages share: log
+ * configuration, file names, checkpoint files and leader epochs. Files are accessed only through
+ * {@code kernel.disk}, and records are plain bytes: neither this package nor a sub-package depends
+ * on Kafka, Netty or Spring.
  */
 @NullMarked
 package io.taffrail.broker.storage;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records that a leader appends only while nothing newer stands against them. */
+/** Conditional appends, which a leader accepts only if there is no newer conflicting record. */
 class AppendIfTest {
 
     private static final long NONE = -1;
@@ -51,7 +51,7 @@ class AppendIfTest {
     }
 
     @Test
-    void aRecordIsAppendedWhileItsKeyIsAsItsWriterKnowsIt() throws Exception {
+    void aRecordIsAppendedIfItsKeyIsUnchanged() throws Exception {
         assertThat(write("a", NONE, 0)).isEqualTo(new Appended(0, -1));
         assertThat(write("b", NONE, 1)).isEqualTo(new Appended(1, -1));
         assertThat(write("a", 0, 2)).isEqualTo(new Appended(2, -1));
@@ -59,7 +59,7 @@ class AppendIfTest {
     }
 
     @Test
-    void aWriterThatHasNotSeenTheLastRecordIsToldOfIt() throws Exception {
+    void aWriterThatHasNotSeenTheLastRecordGetsItsOffset() throws Exception {
         write("a", NONE, 0);
         write("b", NONE, 1);
 
@@ -70,7 +70,7 @@ class AppendIfTest {
     }
 
     @Test
-    void aRetryAfterALostAnswerIsNotWrittenTwice() throws Exception {
+    void aRetryAfterALostResponseIsNotWrittenTwice() throws Exception {
         var first = new AppendCondition(utf8("a"), NONE, 0, false);
         var writer = new BatchWriter(Compression.NONE, 1 << 20).producer(7, (short) 0, 0);
         byte[] batch = batch(writer, "a", utf8("1"));
@@ -92,19 +92,19 @@ class AppendIfTest {
     }
 
     @Test
-    void aWriterWhoLookedLongAgoIsToLookAgain() throws Exception {
+    void aWriterWithAnOutdatedSearchMustSearchAgain() throws Exception {
         byte[] large = new byte[600_000];
         ask(new AppendCondition(utf8("x"), NONE, 0, false), batch("x", large));
         ask(new AppendCondition(utf8("y"), NONE, 1, false), batch("y", large));
 
         assertThat(write("a", NONE, 0)).isEqualTo(new LookAgain());
         assertThat(write("a", NONE, 1)).isEqualTo(new Appended(2, -1));
-        // The log may have lost what the writer has seen.
+        // The log may have lost records that the writer has seen.
         assertThat(write("b", NONE, 9)).isEqualTo(new LookAgain());
     }
 
     @Test
-    void aBatchIsAppendedWhileTheLogEndsWhereItsWriterHasRead() throws Exception {
+    void aBatchIsAppendedIfTheLogEndsAtTheExpectedOffset() throws Exception {
         assertThat(writeThree(AppendCondition.nothingSince(0))).isEqualTo(new Appended(0, -1));
         assertThat(writeThree(AppendCondition.nothingSince(3))).isEqualTo(new Appended(3, -1));
 
@@ -118,7 +118,7 @@ class AppendIfTest {
     }
 
     @Test
-    void aBatchThatComesAgainIsNotItsOwnObstacle() throws Exception {
+    void aRetriedBatchDoesNotConflictWithItself() throws Exception {
         var condition = AppendCondition.nothingSince(0);
         var writer = new BatchWriter(Compression.NONE, 1 << 20).producer(7, (short) 0, 0);
         byte[] batch = three(writer);
@@ -140,7 +140,7 @@ class AppendIfTest {
     }
 
     @Test
-    void aRecordOfATransactionCountsUnlessThatWasAborted() throws Exception {
+    void aTransactionalRecordCountsUnlessItWasAborted() throws Exception {
         var writer =
                 new BatchWriter(Compression.NONE, 1 << 20)
                         .producer(7, (short) 0, 0)
@@ -164,7 +164,7 @@ class AppendIfTest {
     }
 
     @Test
-    void whoDoesNotLeadSaysSo() throws Exception {
+    void aNonLeaderRejectsTheAppend() throws Exception {
         broker.elect(LoneBroker.OTHER);
         var condition = new AppendCondition(utf8("a"), NONE, 0, false);
         assertThat(ask(condition, batch("a", utf8("1"))).errorCode())

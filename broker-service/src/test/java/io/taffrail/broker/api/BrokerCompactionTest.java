@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a broker tells gateways of its compactor, over a connection. */
+/** The compaction status that a broker reports to gateways, over a connection. */
 class BrokerCompactionTest {
 
     private static final CompactorActivity ACTIVITY =
@@ -44,7 +44,7 @@ class BrokerCompactionTest {
     }
 
     @Test
-    void theLogsOfATopicAreToldWithTheirStanding() throws Exception {
+    void theLogsOfATopicAreReportedWithTheirStatus() throws Exception {
         standing = new CompactionStanding(7, 300, 100, 5_000, 900, null);
         assertThat(ask(LoneBroker.TOPIC))
                 .isEqualTo(
@@ -69,7 +69,7 @@ class BrokerCompactionTest {
     }
 
     @Test
-    void withoutATopicThoseAreToldThatCannotBeCompacted() throws Exception {
+    void withoutATopicTheUncleanableLogsAreReported() throws Exception {
         standing = new CompactionStanding(0, 0, 100, -1, 0, "batch 3 is damaged");
         assertThat(ask(null).logs())
                 .singleElement()
@@ -77,7 +77,7 @@ class BrokerCompactionTest {
     }
 
     @Test
-    void aBrokerThatCompactsNothingHasNoThreads() throws Exception {
+    void aBrokerWithoutACompactorReportsNoThreads() throws Exception {
         activity = null;
         assertThat(ask(null)).isEqualTo(BrokerCompaction.NONE);
     }

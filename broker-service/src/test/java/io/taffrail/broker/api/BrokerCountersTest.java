@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a broker tells gateways of itself, over a connection. */
+/** The counters that a broker reports to gateways, over a connection. */
 class BrokerCountersTest {
 
     private static final DirectoryUse DISK =
@@ -49,7 +49,7 @@ class BrokerCountersTest {
     }
 
     @Test
-    void countersRiseWithWhatIsWrittenAndRead() throws Exception {
+    void countersIncreaseWithWritesAndReads() throws Exception {
         BrokerCounters before = ask(BrokerCounters.NOTHING, null);
         assertThat(before.topics())
                 .as("the log is open, and empty")
@@ -71,7 +71,7 @@ class BrokerCountersTest {
     }
 
     @Test
-    void topicsAreNotToldAgainWhileNothingChanges() throws Exception {
+    void topicsAreNotReportedAgainWhileNothingChanges() throws Exception {
         broker.append(5);
         BrokerCounters first = ask(BrokerCounters.NOTHING, null);
         assertThat(ask(first.stamp(), null).topics()).isNull();
@@ -80,7 +80,7 @@ class BrokerCountersTest {
     }
 
     @Test
-    void theLeaderTellsHowFarItsFollowersAre() throws Exception {
+    void theLeaderReportsTheLagOfItsFollowers() throws Exception {
         broker.append(5);
         broker.otherHasAll();
         broker.append(3);
@@ -97,7 +97,7 @@ class BrokerCountersTest {
     }
 
     @Test
-    void aFollowerKnowsOfNoOther() throws Exception {
+    void aFollowerReportsNoFollowers() throws Exception {
         broker.elect(LoneBroker.OTHER);
         Replica follower = ask(BrokerCounters.NOTHING, LoneBroker.TOPIC).partitions().getFirst();
         assertThat(follower.isLeader()).isFalse();

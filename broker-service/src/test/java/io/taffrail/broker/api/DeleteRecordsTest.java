@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which logs a client may shorten, as a stock Kafka decides it. */
+/** Which logs a client may delete records from, matching Kafka's behaviour. */
 class DeleteRecordsTest {
 
     @TempDir Path root;
@@ -36,7 +36,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void theLogBeginsWhereItWasAskedTo() throws Exception {
+    void theLogStartsAtTheRequestedOffset() throws Exception {
         assertThat(delete(4, broker.image()).lowWatermark()).isEqualTo(4);
         assertThat(delete(11, broker.image()).errorCode())
                 .isEqualTo(Errors.OFFSET_OUT_OF_RANGE.code());
@@ -53,7 +53,7 @@ class DeleteRecordsTest {
     }
 
     @Test
-    void theTopicsOfCoordinatorsStayWhole() throws Exception {
+    void recordsOfCoordinatorTopicsCannotBeDeleted() throws Exception {
         var internal = new TopicImage(new UUID(0, 1), LoneBroker.TOPIC, true, List.of());
         MetadataImage image = MetadataImage.EMPTY.evolve(new TopicCreated(internal), 1);
         assertThat(delete(4, image).errorCode()).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION.code());

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which partitions a session looks at, and what of them is news; KIP-227. */
+/** Which partitions a fetch session checks, and which changes it reports (KIP-227). */
 class FetchSessionTest {
 
     private static final Key ORDERS = new Key(LoneBroker.TOPIC, null, 0);
@@ -40,13 +40,13 @@ class FetchSessionTest {
     }
 
     @Test
-    void aNewSessionLooksAtEverythingInTheOrderOfTheRequest() {
+    void aNewSessionChecksAllPartitionsInRequestOrder() {
         ask(TRADES, ORDERS, BILLS);
         assertThat(toLookAt()).containsExactly(TRADES, ORDERS, BILLS);
     }
 
     @Test
-    void whatTheClientKnowsRestsUntilItGrows() {
+    void anUpToDatePartitionIsNotCheckedUntilItGrows() {
         ask(ORDERS, TRADES);
         position(ORDERS).watch(broker.partition(), true);
         rest(ORDERS, TRADES);
@@ -58,7 +58,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void whatTheClientAsksAnewIsLookedAtAndCountedAnew() {
+    void anUpdatedPositionIsCheckedAndReportedAgain() {
         ask(ORDERS, TRADES);
         position(ORDERS).isCounted = true;
         position(TRADES).isCounted = true;
@@ -72,7 +72,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void anotherOffsetForTheSamePartitionReplacesTheOneBefore() {
+    void aNewOffsetForAPartitionReplacesThePreviousOne() {
         ask(ORDERS);
         Position before = position(ORDERS);
         session.update(Map.of(ORDERS, new FetchPartition().setFetchOffset(40)), List.of());
@@ -81,7 +81,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void whoWasServedGoesToTheEndAndWhoGotNothingKeepsItsTurn() {
+    void aServedPartitionMovesToTheEndAndAnUnservedOneKeepsItsTurn() {
         ask(ORDERS, TRADES, BILLS);
         position(ORDERS).tell(withRecords());
         position(TRADES).tell(at(10, 0));
@@ -89,7 +89,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void onlyWhatTheClientWasNotToldIsNews() {
+    void onlyUnsentChangesCountAsUpdates() {
         ask(ORDERS);
         Position position = position(ORDERS);
         assertThat(position.isNews(at(10, 0))).as("the first answer").isTrue();
@@ -103,7 +103,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void anErrorIsToldAgainUntilItIsOver() {
+    void anErrorIsRepeatedUntilItIsResolved() {
         ask(ORDERS);
         Position position = position(ORDERS);
         PartitionData error =
@@ -114,7 +114,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void whatFollowsAnErrorIsNewsEvenIfItIsAsBefore() {
+    void theResponseAfterAnErrorIsAnUpdateEvenIfItIsUnchanged() {
         ask(ORDERS);
         Position position = position(ORDERS);
         position.tell(at(10, 0));
@@ -123,7 +123,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void aFollowerIsWokenByWhatIsWrittenAndAConsumerByWhatIsReplicated() {
+    void aFollowerIsWokenByAppendsAndAConsumerByTheHighWatermark() {
         session.wakeWhenGrown(woken::incrementAndGet);
         ask(ORDERS, TRADES);
         position(ORDERS).watch(broker.partition(), true);
@@ -138,7 +138,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void aHighWatermarkAloneIsToldToAFollowerButWakesItNot() {
+    void aHighWatermarkAloneIsSentToAFollowerButDoesNotWakeIt() {
         session.wakeWhenGrown(woken::incrementAndGet);
         ask(ORDERS);
         broker.append(1);
@@ -160,7 +160,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void aRequestThatWaitsNoLongerIsNotWokenAndDoesNotTakeTheNextOnesPlace() {
+    void aFinishedRequestIsNotWokenAndDoesNotUnregisterTheNextOne() {
         Runnable first = () -> woken.addAndGet(100);
         Runnable next = woken::incrementAndGet;
         ask(ORDERS);
@@ -179,7 +179,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void aForgottenPartitionIsNotLookedAtThoughItGrewJustBefore() {
+    void aForgottenPartitionIsNotCheckedEvenIfItJustGrew() {
         ask(ORDERS);
         position(ORDERS).watch(broker.partition(), true);
         broker.append(1);
@@ -189,7 +189,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void aForgottenPartitionHoldsNoPlaceAnyMore() {
+    void aForgottenPartitionIsNoLongerWatched() {
         session.wakeWhenGrown(woken::incrementAndGet);
         ask(ORDERS);
         position(ORDERS).watch(broker.partition(), true);
@@ -200,7 +200,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void growthOfAForgottenPositionDoesNotCountForTheOneThatTookItsPlace() {
+    void growthOfAForgottenPositionDoesNotCountForItsReplacement() {
         ask(ORDERS);
         position(ORDERS).watch(broker.partition(), true);
         broker.append(1);
@@ -211,7 +211,7 @@ class FetchSessionTest {
     }
 
     @Test
-    void aClosedSessionHoldsNoPlaceAndTakesNone() {
+    void aClosedSessionWatchesNoPartition() {
         session.wakeWhenGrown(woken::incrementAndGet);
         ask(ORDERS);
         position(ORDERS).watch(broker.partition(), true);

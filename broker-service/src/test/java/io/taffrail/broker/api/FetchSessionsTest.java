@@ -36,7 +36,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void aConsumerGetsNoSessionBeyondTheMemoryAndAFollowerDisplacesIt() {
+    void aConsumerGetsNoSessionBeyondTheMemoryLimitAndAFollowerEvictsIt() {
         Key[] three = {ORDERS, TRADES, new Key("orders", null, 1)};
         FetchSession consumer = create(three);
 
@@ -85,7 +85,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void aFetchWithTheFinalEpochStandsForItself() {
+    void aFetchWithTheFinalEpochUsesNoSession() {
         Lookup lookup = sessions.begin(0, FINAL, asked(ORDERS), List.of(), false, false);
         assertThat(lookup.session()).isNull();
         assertThat(lookup.incremental()).isFalse();
@@ -93,7 +93,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void aSessionRemembersWhatWasAskedAndCountsItsEpochs() {
+    void aSessionKeepsItsPartitionsAndAdvancesItsEpoch() {
         FetchSession session = create(ORDERS, TRADES);
         Lookup next = sessions.begin(session.id(), 1, Map.of(), List.of(), false, false);
         assertThat(next.error()).isEqualTo(Errors.NONE);
@@ -104,20 +104,20 @@ class FetchSessionsTest {
     }
 
     @Test
-    void anEpochOutOfTurnIsRefused() {
+    void anUnexpectedEpochIsRejected() {
         FetchSession session = create(ORDERS);
         assertThat(sessions.begin(session.id(), 2, Map.of(), List.of(), false, false).error())
                 .isEqualTo(Errors.INVALID_FETCH_SESSION_EPOCH);
     }
 
     @Test
-    void aSessionThatIsNotHereIsRefusedAsAfterARestart() {
+    void anUnknownSessionIsRejected() {
         assertThat(sessions.begin(77, 5, Map.of(), List.of(), false, false).error())
                 .isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
     }
 
     @Test
-    void partitionsComeAndGoWithinASession() {
+    void partitionsAreAddedAndRemovedWithinASession() {
         FetchSession session = create(ORDERS);
         sessions.begin(session.id(), 1, asked(TRADES), List.of(ORDERS), false, false);
         assertThat(session.positions()).containsOnlyKeys(TRADES);
@@ -132,7 +132,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void whenThePlacesAreTakenAFetchIsServedWithoutASession() {
+    void whenTheCacheIsFullAFetchIsServedWithoutASession() {
         create(ORDERS);
         create(ORDERS);
         Lookup third = sessions.begin(0, INITIAL, asked(ORDERS), List.of(), false, false);
@@ -141,7 +141,7 @@ class FetchSessionsTest {
     }
 
     @Test
-    void aSessionThatNobodyUsedForTwoMinutesMakesRoom() {
+    void aSessionThatIsIdleForTwoMinutesIsEvicted() {
         FetchSession idle = create(ORDERS);
         clock.nowMs += 60_000;
         create(ORDERS);

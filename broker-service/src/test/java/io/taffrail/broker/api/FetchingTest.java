@@ -44,7 +44,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A consumer's fetch over a connection that finds nothing at first, and waits for a minute. */
+/**
+ * A consumer's fetch over a connection. It initially finds no records, and waits for up to a
+ * minute.
+ */
 class FetchingTest {
 
     private static final int WAIT_MS = 60_000;
@@ -111,7 +114,7 @@ class FetchingTest {
     }
 
     @Test
-    void whoWaitsGetsWhatComes() throws Exception {
+    void aWaitingFetchGetsNewRecords() throws Exception {
         CompletableFuture<FetchResponseData> answer = fetch();
         oneRecordComes();
         assertThat(answer.get(10, TimeUnit.SECONDS).responses())
@@ -142,7 +145,7 @@ class FetchingTest {
     }
 
     @Test
-    void whoWaitsIsNotLeftWaitingWhenWhatComesCannotBeRead() {
+    void aWaitingFetchEndsWhenNewRecordsCannotBeRead() {
         CompletableFuture<FetchResponseData> answer = fetch();
         isBroken.set(true);
         oneRecordComes();
@@ -153,7 +156,7 @@ class FetchingTest {
     }
 
     @Test
-    void whoLosesTheRightWhileWaitingGetsNothingOfWhatComes() throws Exception {
+    void aFetchThatLosesItsPermissionWhileWaitingGetsNoRecords() throws Exception {
         var settings = new AccessSettings(true, Set.of(), false);
         var mayRead =
                 new Acl(
@@ -257,7 +260,7 @@ class FetchingTest {
         broker.otherHasAll();
     }
 
-    /** A fetch looks for the replica in its consumer's rack each time that it reads. */
+    /** A fetch looks up the replica in its consumer's rack on every read. */
     private MetadataImage look() {
         boolean fails = isBroken.get();
         looks.incrementAndGet();

@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** What a follower says of many partitions, when few of them change (KIP-227). */
+/** The requests of a follower with many partitions, of which few change (KIP-227). */
 class FollowerSessionTest {
 
     private static final PartitionId FIRST = new PartitionId("orders", new UUID(0, 1), 0);
@@ -25,7 +25,7 @@ class FollowerSessionTest {
     private final FollowerSession session = new FollowerSession();
 
     @Test
-    void theFirstRequestSaysEverythingAndTheNextOnlyWhatHasChanged() {
+    void theFirstRequestListsAllPartitionsAndTheNextOnlyChanges() {
         var all = Map.of(FIRST, at(10), SECOND, at(20));
         assertThat(said(new Round(all, Set.of(), all))).containsOnly("0@10", "1@20");
         answer(7);
@@ -34,7 +34,7 @@ class FollowerSessionTest {
     }
 
     @Test
-    void whoWantsTheSameAgainIsNotSaidAgain() {
+    void anUnchangedPositionIsNotResent() {
         var all = Map.of(FIRST, at(10));
         said(new Round(all, Set.of(), all));
         answer(7);
@@ -42,7 +42,7 @@ class FollowerSessionTest {
     }
 
     @Test
-    void whoPausesIsForgottenAndSaidAnewWhenItGoesOn() {
+    void aPausedPartitionIsForgottenAndResentWhenItResumes() {
         var all = Map.of(FIRST, at(10), SECOND, at(20));
         said(new Round(all, Set.of(), all));
         answer(7);
@@ -53,7 +53,7 @@ class FollowerSessionTest {
     }
 
     @Test
-    void afterALostAnswerEverythingIsSaidAgainUnderTheSameNumber() {
+    void afterALostResponseAllPartitionsAreResentWithTheSameSessionId() {
         var all = Map.of(FIRST, at(10), SECOND, at(20));
         said(new Round(all, Set.of(), all));
         answer(7);
@@ -65,7 +65,7 @@ class FollowerSessionTest {
     }
 
     @Test
-    void aSessionThatTheLeaderHasForgottenBeginsAnew() {
+    void aSessionThatTheLeaderHasDroppedIsRecreated() {
         var all = Map.of(FIRST, at(10));
         said(new Round(all, Set.of(), all));
         answer(7);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A place that is kept at a partition, whose log grows by what this test appends. */
+/** A watch on a partition whose log the test appends to. */
 class GrowthWatchTest {
 
     @TempDir Path root;
@@ -27,7 +27,7 @@ class GrowthWatchTest {
     }
 
     @Test
-    void whoWatchesIsToldOfTheNextGrowthAndOfNoLaterOne() {
+    void aWatchFiresOnlyForTheNextGrowth() {
         watch.keepAt(place());
         assertThat(told).as("before it grows").hasValue(0);
         broker.append(1);
@@ -36,7 +36,7 @@ class GrowthWatchTest {
     }
 
     @Test
-    void aPlaceThatWasUsedCanBeTakenAgain() {
+    void aWatchCanBeRegisteredAgainAfterItFired() {
         watch.keepAt(place());
         broker.append(1);
         watch.keepAt(place());
@@ -45,7 +45,7 @@ class GrowthWatchTest {
     }
 
     @Test
-    void whoWaitsAlreadyTakesNoSecondPlace() {
+    void aRegisteredWatchIsNotRegisteredTwice() {
         watch.keepAt(place());
         watch.keepAt(place());
         broker.append(1);
@@ -53,7 +53,7 @@ class GrowthWatchTest {
     }
 
     @Test
-    void whoLeftHearsNothingAndMayComeBack() {
+    void anUnregisteredWatchDoesNotFireAndCanBeRegisteredAgain() {
         watch.keepAt(place());
         watch.leave();
         broker.append(1);
@@ -64,7 +64,7 @@ class GrowthWatchTest {
     }
 
     @Test
-    void whoLeavesTakesOnlyItsOwnPlaceAway() {
+    void unregisteringRemovesOnlyThatWatch() {
         var bystander = new GrowthWatch(told::incrementAndGet);
         bystander.keepAt(place());
         watch.keepAt(place());
@@ -75,7 +75,7 @@ class GrowthWatchTest {
     }
 
     @Test
-    void itIsFreeForAnotherPlaceBeforeAnybodyHearsOfTheGrowth() throws IOException {
+    void aWatchCanBeRegisteredAgainBeforeItsCallbackRuns() throws IOException {
         var elsewhere = new LoneBroker(root.resolve("elsewhere"));
         var moving = new AtomicReference<GrowthWatch>();
         moving.set(

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a consumer is told that asks whether its records are still there (KIP-320), over a
- * connection. Broker 1 led epoch 0 and wrote five records; then broker 2 led epoch 1 and wrote
- * three, of which broker 1 has all and knows none to be replicated; now broker 1 leads epoch 2.
+ * The responses to a consumer that checks for log truncation (KIP-320), over a connection. Broker 1
+ * led epoch 0 and wrote five records. Broker 2 then led epoch 1 and wrote three, which broker 1 has
+ * but does not know to be replicated. Broker 1 leads the current epoch, 2.
  */
 class OffsetForLeaderEpochTest {
 
@@ -49,14 +49,14 @@ class OffsetForLeaderEpochTest {
     }
 
     @Test
-    void theLastEpochEndsWhereTheLogEndsAndNotWhereItIsKnownToBeReplicated() throws Exception {
+    void theLastEpochEndsAtTheLogEndOffsetAndNotAtTheHighWatermark() throws Exception {
         assertThat(broker.partition().view().highWatermark()).as("behind the log").isEqualTo(5);
         assertThat(ask(ANY, 1)).isEqualTo(ended(1, 8));
         assertThat(ask(ANY, 2)).as("nothing was written in it yet").isEqualTo(ended(2, 8));
     }
 
     @Test
-    void anEpochThatIsOverEndsWhereTheNextOneBegan() throws Exception {
+    void anEarlierEpochEndsWhereTheNextOneBegan() throws Exception {
         broker.append(2);
         assertThat(ask(ANY, 0)).isEqualTo(ended(0, 5));
         assertThat(ask(ANY, 1)).isEqualTo(ended(1, 8));
@@ -64,26 +64,26 @@ class OffsetForLeaderEpochTest {
     }
 
     @Test
-    void ofAnEpochThatHasNotBegunNothingIsKnown() throws Exception {
+    void aFutureEpochIsUndefined() throws Exception {
         assertThat(ask(ANY, 3)).isEqualTo(ended(UNDEFINED, UNDEFINED));
     }
 
     @Test
-    void whoKnowsAnotherLeaderThanTheElectedOneIsToldToLookAgain() throws Exception {
+    void aRequestWithAnotherLeaderEpochIsRejected() throws Exception {
         assertThat(ask(2, 1)).as("this very leader").isEqualTo(ended(1, 8));
         assertThat(ask(1, 1)).isEqualTo(refused(Errors.FENCED_LEADER_EPOCH));
         assertThat(ask(3, 1)).isEqualTo(refused(Errors.UNKNOWN_LEADER_EPOCH));
     }
 
     @Test
-    void whoLostAnElectionDoesNotAnswer() throws Exception {
+    void aFormerLeaderRejectsTheRequest() throws Exception {
         broker.elect(LoneBroker.OTHER);
         assertThat(ask(ANY, 1)).isEqualTo(refused(Errors.NOT_LEADER_OR_FOLLOWER));
         assertThat(ask(3, 1)).isEqualTo(refused(Errors.NOT_LEADER_OR_FOLLOWER));
     }
 
     @Test
-    void aLeaderThatIsCutOffSendsConsumersAway() throws Exception {
+    void anIsolatedLeaderRejectsConsumers() throws Exception {
         broker.beSilentFor(2_000);
         assertThat(ask(ANY, 1)).isEqualTo(refused(Errors.NOT_LEADER_OR_FOLLOWER));
         assertThat(ask(1, 1)).as("older still").isEqualTo(refused(Errors.FENCED_LEADER_EPOCH));

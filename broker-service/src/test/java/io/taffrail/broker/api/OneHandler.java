@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** A handler or several behind a listener, and a client that asks them over a connection. */
+/**
+ * One or more handlers behind a listener, and a client that sends them requests over a connection.
+ */
 final class OneHandler implements AutoCloseable {
 
     private final NodeClient client = new NodeClient(ClientConfig.named("test"));
@@ -29,7 +31,7 @@ final class OneHandler implements AutoCloseable {
     }
 
     /**
-     * @param rules as they hold when they are asked for
+     * @param rules supplies the current access rules
      */
     OneHandler(ApiHandler handler, Supplier<AccessRules> rules) throws Exception {
         this(List.of(handler), rules);
@@ -67,7 +69,7 @@ final class OneHandler implements AutoCloseable {
         return send(request, answer).get(10, TimeUnit.SECONDS);
     }
 
-    /** In that very version. */
+    /** Sends the request in exactly that version. */
     <T extends ApiMessage> T askExactly(ApiMessage request, short version, Class<T> answer)
             throws Exception {
         var at = new NodeAddress("127.0.0.1", server.port());
@@ -75,7 +77,7 @@ final class OneHandler implements AutoCloseable {
                 .get(10, TimeUnit.SECONDS);
     }
 
-    /** For a request whose answer may wait. */
+    /** For a request whose response may be delayed. */
     <T extends ApiMessage> CompletableFuture<T> send(ApiMessage request, Class<T> answer) {
         return client.send(new NodeAddress("127.0.0.1", server.port()), request, answer);
     }

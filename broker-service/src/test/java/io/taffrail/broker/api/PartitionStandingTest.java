@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a leader tells of one partition's replicas, over a connection. */
+/** The replica offsets that a leader reports for one partition, over a connection. */
 class PartitionStandingTest {
 
     @TempDir Path root;
@@ -35,7 +35,7 @@ class PartitionStandingTest {
     }
 
     @Test
-    void eachReplicaIsWhereItIs() throws Exception {
+    void eachReplicaIsReportedWithItsOffset() throws Exception {
         broker.append(5);
         broker.otherHasAll();
         broker.append(3);
@@ -50,14 +50,14 @@ class PartitionStandingTest {
     }
 
     @Test
-    void aFollowerWhoHasNotFetchedIsNowhere() throws Exception {
+    void aFollowerThatHasNotFetchedHasNoOffset() throws Exception {
         broker.append(5);
         assertThat(ask(LoneBroker.TOPIC, 0).standing().followers())
                 .containsExactly(new Follower(LoneBroker.OTHER, -1));
     }
 
     @Test
-    void whoDoesNotLeadSaysSo() throws Exception {
+    void aNonLeaderRejectsTheRequest() throws Exception {
         broker.elect(LoneBroker.OTHER);
         assertThat(ask(LoneBroker.TOPIC, 0).errorCode())
                 .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());

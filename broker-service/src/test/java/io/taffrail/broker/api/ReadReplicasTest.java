@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Broker 1 in rack a leads; 2 and 3 stand in rack b, 4 in c, and 4 is not in sync. */
+/**
+ * Broker 1 in rack a is the leader. Brokers 2 and 3 are in rack b; broker 4 is in rack c and out of
+ * sync.
+ */
 class ReadReplicasTest {
 
     private static final UUID TOPIC = new UUID(0, 1);
@@ -34,23 +37,23 @@ class ReadReplicasTest {
                     topic(partition(0), partition(1)));
 
     @Test
-    void whoNamesNoRackReadsAtTheLeader() {
+    void aConsumerWithoutARackReadsFromTheLeader() {
         assertThat(nearest(0, "")).isEqualTo(ReadReplicas.HERE);
     }
 
     @Test
-    void whoStandsInTheLeadersRackReadsThere() {
+    void aConsumerInTheLeadersRackReadsFromTheLeader() {
         assertThat(nearest(0, "a")).isEqualTo(ReadReplicas.HERE);
     }
 
     @Test
-    void whoStandsElsewhereReadsAtAReplicaThereAndPartitionsShareThem() {
+    void aConsumerInAnotherRackReadsFromReplicasThereSpreadByPartition() {
         assertThat(nearest(0, "b")).isEqualTo(2);
         assertThat(nearest(1, "b")).isEqualTo(3);
     }
 
     @Test
-    void nobodyIsSentToAReplicaThatIsNotInSyncOrNotThere() {
+    void noConsumerIsSentToAnOutOfSyncOrMissingReplica() {
         assertThat(nearest(0, "c")).isEqualTo(ReadReplicas.HERE);
         image = evolve(image, new NodeFenced(2, 1));
         assertThat(nearest(0, "b")).isEqualTo(3);
@@ -59,7 +62,7 @@ class ReadReplicasTest {
     }
 
     @Test
-    void nobodyIsSentAwayWhereTheLeaderIsSelected() {
+    void noConsumerIsRedirectedWithTheLeaderSelector() {
         assertThat(nearest(0, "b", BrokerConfigs.LEADER_SELECTOR)).isEqualTo(ReadReplicas.HERE);
     }
 

@@ -3,7 +3,7 @@ package io.taffrail.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.RefusedWrites;
 import io.taffrail.protocol.wire.RefusedWritesRequest;
@@ -11,7 +11,7 @@ import io.taffrail.protocol.wire.RefusedWritesResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a broker tells gateways of the writes that it refuses. */
+/** The rejected writes that a broker reports to gateways. */
 class RefusedWritesTest {
 
     private long nowMs = 5_000;
@@ -30,11 +30,11 @@ class RefusedWritesTest {
                     });
 
     @Test
-    void refusalsAreToldByTopicAndReasonWithTheLastMessage() throws Exception {
-        refuse("orders", Rejection.KAFKA_STORAGE_ERROR, "the disk is full");
+    void rejectionsAreReportedByTopicAndReasonWithTheLastMessage() throws Exception {
+        refuse("orders", ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full");
         nowMs += 2_000;
-        refuse("orders", Rejection.KAFKA_STORAGE_ERROR, "the disk is still full");
-        refuse("bills", Rejection.NOT_ENOUGH_REPLICAS, "bills-0 has 1");
+        refuse("orders", ErrorCode.KAFKA_STORAGE_ERROR, "the disk is still full");
+        refuse("bills", ErrorCode.NOT_ENOUGH_REPLICAS, "bills-0 has 1");
         try (var handler = new OneHandler(new RefusedWritesHandler(refusals))) {
             List<RefusedWrites> told =
                     handler.ask(new RefusedWritesRequest(), RefusedWritesResponse.class).refused();
@@ -52,22 +52,22 @@ class RefusedWritesTest {
     }
 
     @Test
-    void whatAProducerGotWrongIsNotForOperators() {
-        refuse("orders", Rejection.INVALID_RECORD, "no key");
-        refuse("orders", Rejection.NOT_LEADER_OR_FOLLOWER, "broker 2 leads");
+    void producerErrorsAreNotReportedToOperators() {
+        refuse("orders", ErrorCode.INVALID_RECORD, "no key");
+        refuse("orders", ErrorCode.NOT_LEADER_OR_FOLLOWER, "broker 2 leads");
         assertThat(refusals.now()).isEmpty();
     }
 
     @Test
-    void halfAMinuteWithoutARefusalEndsIt() {
-        refuse("orders", Rejection.KAFKA_STORAGE_ERROR, "the disk is full");
+    void anEntryExpiresAfterThirtySecondsWithoutARejection() {
+        refuse("orders", ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full");
         nowMs += 30_001;
         assertThat(refusals.now()).isEmpty();
-        refuse("orders", Rejection.KAFKA_STORAGE_ERROR, "the disk is full");
+        refuse("orders", ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full");
         assertThat(refusals.now()).extracting(RefusedWrites::sinceMs).containsExactly(35_001L);
     }
 
-    private void refuse(String topic, Rejection reason, String message) {
+    private void refuse(String topic, ErrorCode reason, String message) {
         refusals.note(topic, new Rejected(reason, message));
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The schema registry's topic, as its leader and as another broker reads it. */
+/** Reading the schema registry's topic, on its leader and on another broker. */
 class RegistryTopicTest {
 
     private static final int ANOTHER = 9;
@@ -71,7 +71,7 @@ class RegistryTopicTest {
 
     @ParameterizedTest
     @ValueSource(ints = {LoneBroker.ID, ANOTHER})
-    void itIsReadUpToItsEnd(int localId) throws Exception {
+    void theTopicIsReadUpToItsEnd(int localId) throws Exception {
         leader.append(2);
         leader.append(1);
         SchemaLog topic = readBy(localId);
@@ -89,7 +89,7 @@ class RegistryTopicTest {
 
     @ParameterizedTest
     @ValueSource(ints = {LoneBroker.ID, ANOTHER})
-    void onlyItsLeaderSaysWhereItEnds(int localId) {
+    void onlyTheLeaderReportsTheEndOffset(int localId) {
         MetadataImage before = image();
         leader.elect(LoneBroker.OTHER);
         var topic = topic(localId, before);
@@ -98,7 +98,7 @@ class RegistryTopicTest {
     }
 
     @Test
-    void withoutItThereIsNothingToRead() throws Exception {
+    void withoutTheTopicThereIsNothingToRead() throws Exception {
         var topic = topic(ANOTHER, MetadataImage.EMPTY);
         assertThat(topic.bounds().get(10, TimeUnit.SECONDS)).isEmpty();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.partition.LoneBroker;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.Ids;
@@ -33,7 +33,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Transactions as clients of different versions and coordinators meet them at a broker. */
+/**
+ * A broker's handling of transactional requests from coordinators and from clients of different
+ * versions.
+ */
 class TransactionalProduceTest {
 
     private static final long PRODUCER = 7;
@@ -82,23 +85,23 @@ class TransactionalProduceTest {
     }
 
     @Test
-    void aClientIsToldWhatItsVersionKnows() throws Exception {
-        word = Optional.of(new Rejected(Rejection.TRANSACTION_ABORTABLE, "it is not in it"));
+    void aClientGetsAnErrorThatItsVersionKnows() throws Exception {
+        word = Optional.of(new Rejected(ErrorCode.TRANSACTION_ABORTABLE, "it is not in it"));
         assertThat(produce(10, "pay", 0)).isEqualTo(Errors.INVALID_TXN_STATE);
         assertThat(produce(11, "pay", 0)).isEqualTo(Errors.TRANSACTION_ABORTABLE);
-        word = Optional.of(new Rejected(Rejection.PRODUCER_FENCED, "another has taken over"));
+        word = Optional.of(new Rejected(ErrorCode.PRODUCER_FENCED, "another has taken over"));
         assertThat(produce(13, "pay", 0)).isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(claims.getLast().mayAdd()).isTrue();
     }
 
     @Test
-    void aTransactionThatNoCoordinatorCouldEndIsRefused() throws Exception {
+    void aTransactionThatNoCoordinatorCouldEndIsRejected() throws Exception {
         assertThat(produce(11, null, 0)).isEqualTo(Errors.INVALID_TXN_STATE);
         assertThat(claims).isEmpty();
     }
 
     @Test
-    void aTopicOfCoordinatorsHasNoMarkers() throws Exception {
+    void aCoordinatorTopicRejectsMarkers() throws Exception {
         assertThat(mark("__consumer_offsets", 0, 0)).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(mark("missing", 0, 0)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(mark(LoneBroker.TOPIC, 0, 0)).isEqualTo(Errors.NONE);

@@ -15,7 +15,7 @@ class CatchUpStateTest {
     private final CatchUpState catchingUp = new CatchUpState();
 
     @Test
-    void aBrokerIsWaitedForUntilItIsInSyncWithAllThatItKeeps() {
+    void aBrokerIsNotReadyUntilAllItsReplicasAreInSync() {
         assertThat(catchingUp.remaining(isr(List.of(1)), 2)).isEqualTo(1);
         assertThat(catchingUp.remaining(isr(List.of(1, 2)), 2)).isZero();
     }
@@ -27,7 +27,7 @@ class CatchUpStateTest {
     }
 
     @Test
-    void whatABrokerDoesNotKeepIsNotItsToCatchUpWith() {
+    void partitionsWithoutALocalReplicaAreIgnored() {
         assertThat(catchingUp.remaining(isr(List.of(1)), 3)).isZero();
     }
 

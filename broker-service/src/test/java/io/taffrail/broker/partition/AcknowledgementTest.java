@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a producer is answered, by its {@code acks}, and what can be read by then. */
+/** When a producer gets its response for each {@code acks} value, and what is readable by then. */
 class AcknowledgementTest {
 
     private static final PartitionId ID = new PartitionId("orders", new UUID(0, 1), 0);
@@ -25,11 +25,11 @@ class AcknowledgementTest {
 
     private final List<Runnable> syncs = new ArrayList<>();
 
-    /** The high watermark at the moment of each answer. */
+    /** The high watermark at the time of each response. */
     private final List<Long> answeredAt = new ArrayList<>();
 
     @Test
-    void withOneReplicaWhatTheLeaderAcknowledgesCanBeRead() throws IOException {
+    void withOneReplicaAcknowledgedRecordsAreReadable() throws IOException {
         Partition partition = partition(LogConfig.DEFAULT, 1);
         append(partition, Acks.LEADER);
         append(partition, Acks.LEADER);
@@ -41,7 +41,7 @@ class AcknowledgementTest {
     }
 
     @Test
-    void withOneReplicaAndNoSyncsTheAnswerComesAtOnceAndCanBeRead() throws IOException {
+    void withOneReplicaAndNoSyncsRecordsAreAcknowledgedAndReadableImmediately() throws IOException {
         Partition partition =
                 partition(LogConfig.DEFAULT.change().flushMessages(Long.MAX_VALUE).done(), 1);
         append(partition, Acks.LEADER);
@@ -49,7 +49,7 @@ class AcknowledgementTest {
     }
 
     @Test
-    void theLeaderAcknowledgesForItselfWithoutWaitingForOtherReplicas() throws IOException {
+    void withAcksOneTheLeaderDoesNotWaitForOtherReplicas() throws IOException {
         Partition partition = partition(LogConfig.DEFAULT, 1, 2);
         append(partition, Acks.LEADER);
         append(partition, Acks.ALL);
@@ -58,7 +58,7 @@ class AcknowledgementTest {
     }
 
     @Test
-    void whoWaitsForNothingIsNotHeldUp() throws IOException {
+    void withAcksZeroTheProducerIsNotDelayed() throws IOException {
         append(partition(LogConfig.DEFAULT, 1), Acks.NONE);
         assertThat(answeredAt).containsExactly(0L);
     }

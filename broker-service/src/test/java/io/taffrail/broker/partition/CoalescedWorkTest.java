@@ -21,7 +21,7 @@ class CoalescedWorkTest {
     }
 
     @Test
-    void whoeverAsksMeanwhileGetsTheOutcomeOfOneAndTheSameWork() {
+    void concurrentCallersShareOneResult() {
         var first = ask();
         var second = ask();
         assertThat(begun).hasSize(1);
@@ -31,7 +31,7 @@ class CoalescedWorkTest {
     }
 
     @Test
-    void whoAsksAfterwardsBeginsAnewAlsoAfterAFailure() {
+    void aLaterCallerStartsNewWorkEvenAfterAFailure() {
         var failed = ask();
         begun.getFirst().completeExceptionally(new IllegalStateException("the disk is full"));
         assertThat(failed).isCompletedExceptionally();

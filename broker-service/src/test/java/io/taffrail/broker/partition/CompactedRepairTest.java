@@ -151,7 +151,7 @@ class CompactedRepairTest {
     }
 
     @Test
-    void aTombstoneGoesOnlyWithItsValue() throws IOException {
+    void aTombstoneIsRemovedOnlyWithItsValue() throws IOException {
         dropTombstoneOn(2);
 
         assertThat(liveKeys(damageAndRepair(3))).containsExactly("p", "q", "r", "s", "t");

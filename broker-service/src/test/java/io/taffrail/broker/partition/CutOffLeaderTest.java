@@ -7,7 +7,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Broker 1 leads, broker 2 is in the ISR; no controller answers broker 1 any more. */
+/**
+ * Broker 1 is the leader and broker 2 is in the ISR. No controller responds to broker 1 any more.
+ */
 class CutOffLeaderTest {
 
     @TempDir Path root;
@@ -30,7 +32,7 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void whoWaitsForReplicasIsSentAwayWhenTheFollowerIsSilentToo() {
+    void pendingAppendsAreRejectedWhenTheFollowerIsUnreachableToo() {
         List<AppendResult> waiting = append(Acks.ALL);
         broker.beSilentFor(1_900);
         assertThat(waiting).isEmpty();
@@ -44,7 +46,7 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void newAppendsAreRefusedWhateverTheyWaitForAndWriteNothing() {
+    void newAppendsAreRejectedRegardlessOfAcksAndWriteNothing() {
         broker.beSilentFor(2_000);
         assertIsSentAway(append(Acks.ALL));
         assertIsSentAway(append(Acks.LEADER));
@@ -52,7 +54,7 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void consumersThatWaitAreWokenAndFollowersAreServedAsBefore() {
+    void waitingConsumersAreWokenAndFollowersAreStillServed() {
         var woken = new ArrayList<String>();
         broker.partition().pendingFetches().add(() -> woken.add("consumer"));
 
@@ -66,7 +68,7 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void itGoesOnWhileAFollowerFetches() {
+    void itKeepsServingWhileAFollowerFetches() {
         for (int i = 0; i < 20; i++) {
             broker.beSilentFor(900);
             broker.partitions().fetchedBy(LoneBroker.OTHER);
@@ -86,7 +88,7 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void itServesAgainOnceAControllerAnswers() {
+    void itServesAgainOnceAControllerResponds() {
         broker.beSilentFor(10_000);
         broker.controllerAnswers();
         broker.beSilentFor(100);
@@ -95,8 +97,8 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void timeInWhichTheProcessStoodStillIsNotSilence() {
-        // However long that was: without a beat nobody was listened for.
+    void aProcessPauseDoesNotCountAsLostContact() {
+        // However long the pause was, no time is counted without a tick.
         broker.partitions().checkDoubts();
         broker.beSilentFor(100);
         broker.partitions().checkDoubts();
@@ -104,7 +106,7 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void whoIsNoLeaderAnyMoreIsNotCutOffButAFollower() {
+    void aFormerLeaderIsAFollowerAndNotIsolated() {
         broker.beSilentFor(2_000);
         broker.elect(LoneBroker.OTHER);
         assertThat(broker.partition().view().isCutOff()).isFalse();
@@ -132,6 +134,6 @@ class CutOffLeaderTest {
         assertThat(answers)
                 .singleElement()
                 .extracting(answer -> ((Refused) answer).rejected().reason())
-                .isEqualTo(Rejection.NOT_LEADER_OR_FOLLOWER);
+                .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 }

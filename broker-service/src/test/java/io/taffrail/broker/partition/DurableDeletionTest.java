@@ -8,7 +8,7 @@ import io.taffrail.broker.storage.PartitionName;
 import io.taffrail.broker.storage.directory.LogDirectory;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.Disk;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,14 +70,14 @@ class DurableDeletionTest {
     void itTimesOutWithoutTheFollower() {
         var deleted = broker.partition().deleteRecordsBefore(3, 250);
         broker.fireTimers();
-        assertThat(reason(deleted)).isEqualTo(Rejection.REQUEST_TIMED_OUT);
+        assertThat(reason(deleted)).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
     }
 
     @Test
     void itFailsWhenTheLeaderChanges() {
         var deleted = broker.partition().deleteRecordsBefore(3);
         broker.elect(LoneBroker.OTHER);
-        assertThat(reason(deleted)).isEqualTo(Rejection.NOT_LEADER_OR_FOLLOWER);
+        assertThat(reason(deleted)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test
@@ -85,11 +85,11 @@ class DurableDeletionTest {
         broker.set("min.insync.replicas", "2");
         broker.leadAlone();
         var deleted = broker.partition().deleteRecordsBefore(3);
-        assertThat(reason(deleted)).isEqualTo(Rejection.NOT_ENOUGH_REPLICAS);
+        assertThat(reason(deleted)).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS);
         assertThat(broker.partition().view().log().logStartOffset()).isZero();
     }
 
-    private static Rejection reason(CompletableFuture<RecordsDeleted> deleted) {
+    private static ErrorCode reason(CompletableFuture<RecordsDeleted> deleted) {
         return ((RecordsDeleted.Not) deleted.resultNow()).rejected().reason();
     }
 

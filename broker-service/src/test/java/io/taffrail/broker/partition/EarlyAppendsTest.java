@@ -7,7 +7,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Broker 1 follows broker 2, as far as it knows, and producers take it for the leader. */
+/** According to its metadata, broker 1 follows broker 2, but producers treat it as the leader. */
 class EarlyAppendsTest {
 
     @TempDir Path root;
@@ -35,7 +35,7 @@ class EarlyAppendsTest {
     }
 
     @Test
-    void anAppendThatComesBeforeTheNewsIsTakenWhenTheNewsComes() {
+    void anAppendThatArrivesBeforeTheMetadataIsAcceptedAfterTheRefresh() {
         append();
         assertThat(answers).isEmpty();
 
@@ -46,7 +46,7 @@ class EarlyAppendsTest {
     }
 
     @Test
-    void whatComesMeanwhileStaysBehindIt() {
+    void laterAppendsWaitBehindIt() {
         append();
         broker.elect(LoneBroker.ID);
         append();
@@ -61,7 +61,7 @@ class EarlyAppendsTest {
     }
 
     @Test
-    void whoIsRightNotToLeadRefusesAfterOneQuestion() {
+    void aNonLeaderRejectsAfterOneRefresh() {
         append();
         append();
         assertThat(questions).hasSize(1);
@@ -72,7 +72,7 @@ class EarlyAppendsTest {
     }
 
     @Test
-    void whenNobodyAnswersItIsRefusedSoonAndALateAnswerChangesNothing() {
+    void withoutAResponseTheAppendIsRejectedSoonAndALateResponseChangesNothing() {
         append();
 
         broker.fireTimers();
@@ -87,7 +87,7 @@ class EarlyAppendsTest {
                 .hasSize(count)
                 .allSatisfy(answer ->
                         assertThat(((Refused) answer).rejected().reason())
-                                .isEqualTo(Rejection.NOT_LEADER_OR_FOLLOWER));
+                                .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         assertThat(released).as("the bytes of each are given back").hasSize(count);
     }
 

@@ -6,7 +6,7 @@ import io.taffrail.broker.replication.Divergence.EpochEnd;
 import io.taffrail.broker.replication.ReplicaPosition;
 import io.taffrail.broker.storage.log.PartitionLog;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader counts what a follower asks for as replicated, so the position must be on the disk. */
+/** A leader treats a follower's fetch offset as replicated, so the position must be durable. */
 class FollowerAppendsTest {
 
     @TempDir Path root;
@@ -47,7 +47,7 @@ class FollowerAppendsTest {
     }
 
     @Test
-    void theNextPositionIsToldWhenWhatTheLeaderSentIsOnTheDisk() {
+    void theNextPositionIsReportedWhenTheFetchedRecordsAreOnDisk() {
         var told = take(records(0, 3, 1));
         assertThat(told).isNotDone();
         store.runHeld();
@@ -55,7 +55,7 @@ class FollowerAppendsTest {
     }
 
     @Test
-    void aNewLeaderIsToldAPositionOnlyWhenItIsOnTheDiskToo() {
+    void aPositionIsReportedToANewLeaderOnlyWhenItIsOnDisk() {
         take(records(0, 3, 1));
         following.end();
         var told = new CompletableFuture<FollowResult>();
@@ -66,7 +66,7 @@ class FollowerAppendsTest {
     }
 
     @Test
-    void whatIsOnTheDiskAlreadyIsToldAtOnce() {
+    void aDurablePositionIsReportedImmediately() {
         take(records(0, 3, 1));
         store.runHeld();
         var told = new CompletableFuture<FollowResult>();
@@ -75,7 +75,7 @@ class FollowerAppendsTest {
     }
 
     @Test
-    void aPositionAfterACutWaitsForTheDiskAsWell() {
+    void aPositionAfterATruncationAlsoWaitsForTheDisk() {
         take(records(0, 2, 1));
         take(records(2, 1, 1));
         var told = take(new LeaderAnswer.Diverges(new EpochEnd(1, 2)));
@@ -85,13 +85,13 @@ class FollowerAppendsTest {
     }
 
     @Test
-    void whoIsRefusedTriesAgainFromWhatIsOnTheDisk() {
+    void aRejectedFetchIsRetriedFromTheDurablePosition() {
         take(records(0, 3, 1));
         following.end();
         var told =
                 take(
                         new LeaderAnswer.Refused(
-                                new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, "not yet")));
+                                new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, "not yet")));
         assertThat(told).isNotDone();
         store.runHeld();
         assertThat(told).isCompletedWithValue(new FollowResult.TryLater(at(3, 1), "not yet"));

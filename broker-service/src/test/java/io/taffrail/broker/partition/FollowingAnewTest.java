@@ -7,7 +7,7 @@ import io.taffrail.broker.link.LeaderSource;
 import io.taffrail.broker.replication.ReplicationThrottle;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -25,7 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower learns of its leader's next epoch while a fetch of the one before is under way. */
+/**
+ * A follower learns of its leader's next epoch while a fetch of the previous epoch is in flight.
+ */
 class FollowingAnewTest {
 
     @TempDir Path root;
@@ -41,7 +43,7 @@ class FollowingAnewTest {
                     new ReplicationThrottle(2, Clock.system()));
 
     @Test
-    void theRefusalOfTheEpochBeforeDoesNotHoldUpTheNext() throws IOException {
+    void aRejectionFromThePreviousEpochDoesNotDelayTheNext() throws IOException {
         fetchers.follow(MetadataImage.EMPTY.evolve(new NodeRegistered(leader()), 1));
         PartitionImage image = PartitionImage.created(0, List.of(1, 2), List.of(1, 2));
         var store = new SyncedAtOnce(root, 2);
@@ -53,7 +55,7 @@ class FollowingAnewTest {
         int before = rounds.size();
 
         shard.become(image.withCoordinator(1000), LogConfig.DEFAULT, 1);
-        var fenced = new Rejected(Rejection.FENCED_LEADER_EPOCH, "the current epoch is 1");
+        var fenced = new Rejected(ErrorCode.FENCED_LEADER_EPOCH, "the current epoch is 1");
         answers.getLast().complete(Map.of(shard.id(), new LeaderAnswer.Refused(fenced)));
 
         assertThat(rounds).as("without a timer").hasSize(before + 1);

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A producer sends a batch again whose place its leader has forgotten; it asks for all replicas.
- */
+/** With acks=all, a producer retries a batch whose offsets the leader no longer knows. */
 class ForgottenBatchTest {
 
     private static final long PRODUCER = 7;
@@ -33,7 +31,7 @@ class ForgottenBatchTest {
     }
 
     @Test
-    void itIsAcknowledgedOnceWhatWasAppendedThenIsReplicated() {
+    void itIsAcknowledgedOnceTheOriginalBatchIsReplicated() {
         sendAll();
 
         List<AppendResult> again = send(0);

@@ -4,7 +4,7 @@ import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A loop of the test's own thread: tasks run at once, timers when the test says so. */
+/** A loop on the test's own thread: tasks run immediately, and timers when the test fires them. */
 final class HandLoop implements Loop {
 
     private final List<Scheduled> timers = new ArrayList<>();
@@ -31,7 +31,7 @@ final class HandLoop implements Loop {
         return () -> timers.remove(scheduled);
     }
 
-    /** The delays of the timers that are set. */
+    /** The delays of the scheduled timers. */
     List<Long> delaysMs() {
         return timers.stream().map(Scheduled::delayMs).toList();
     }
@@ -40,7 +40,7 @@ final class HandLoop implements Loop {
         fireTimers(Long.MAX_VALUE);
     }
 
-    /** Those that wait for no longer than that. */
+    /** Fires the timers with at most that delay. */
     void fireTimers(long delayMsMax) {
         List<Scheduled> due = timers.stream().filter(each -> each.delayMs() <= delayMsMax).toList();
         timers.removeAll(due);
@@ -56,7 +56,7 @@ final class HandLoop implements Loop {
         }
     }
 
-    /** There is more to do until {@link #rest}. */
+    /** Makes the loop busy until {@link #rest} is called. */
     void beBusy() {
         isBusy = true;
     }

@@ -6,7 +6,7 @@ import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Begins syncs when it is asked to, and ends them when the test says so. */
+/** Starts syncs on request, and completes them when the test releases them. */
 final class HeldSyncs extends UnusedStore {
     private @Nullable Runnable held;
 

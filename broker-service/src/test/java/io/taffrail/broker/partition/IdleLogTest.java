@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that nobody has read or written since its broker started. */
+/** A log that has not been read or written since its broker started. */
 class IdleLogTest {
 
     private static final PartitionId ID = new PartitionId("orders", new UUID(0, 1), 0);
@@ -25,7 +25,7 @@ class IdleLogTest {
     @TempDir Path root;
 
     @Test
-    void retentionReachesItAllTheSame() throws IOException {
+    void retentionStillAppliesToIt() throws IOException {
         var store = new SyncedAtOnce(root, 1);
         Partition before = partition(store, LogConfig.DEFAULT.withRetention(-1, -1));
         before.append(
@@ -46,7 +46,7 @@ class IdleLogTest {
     }
 
     @Test
-    void itIsNotOpenedWhereThereIsNothingToDo() throws IOException {
+    void itIsNotOpenedIfThereIsNothingToDo() throws IOException {
         var store = new SyncedAtOnce(root, 1);
         Partition before = partition(store, LogConfig.DEFAULT.withRetention(-1, -1));
         before.append(
@@ -64,7 +64,7 @@ class IdleLogTest {
     }
 
     @Test
-    void oneThatWasNeverWrittenIsNotCreatedForIt() throws IOException {
+    void retentionDoesNotCreateALogThatWasNeverWritten() throws IOException {
         Partition unused = partition(new SyncedAtOnce(root, 1), LogConfig.DEFAULT);
         unused.maintain(Long.MAX_VALUE);
         assertThat(unused.isOpen()).isFalse();

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A replica that has lost records reports that before it serves, and a complete one keeps its own.
+ * A replica that has lost records reports that before it serves, and a complete replica keeps its
+ * records.
  */
 class IncompleteReplicaTest {
 
@@ -102,7 +103,7 @@ class IncompleteReplicaTest {
     }
 
     @Test
-    void aMissingLogThatIsPutBackServesAgain() throws IOException {
+    void aMissingLogThatIsRestoredServesAgain() throws IOException {
         sixtyRecords(1);
         broker.stop();
         Files.move(data.resolve("ledger-0"), root.resolve("away"));
@@ -165,7 +166,7 @@ class IncompleteReplicaTest {
     }
 
     @Test
-    void neitherAFailedStartNorAnUnusedPartitionIsADoubt() throws IOException {
+    void neitherAFailedStartNorAnUnusedPartitionRaisesADoubt() throws IOException {
         sixtyRecords(1, 2);
         broker.create("unused", 1, 2);
         broker.stop();
@@ -177,7 +178,7 @@ class IncompleteReplicaTest {
     }
 
     @Test
-    void aCopyThatIsPutBackObeysTheStartOffsetOfTheMissingLog() throws IOException {
+    void aRestoredCopyRespectsTheStartOffsetOfTheMissingLog() throws IOException {
         sixtyRecords(1);
         RestartedBroker.copy(data.resolve("ledger-0"), root.resolve("copy"));
         broker.partition("ledger").deleteRecordsBefore(35);

@@ -28,7 +28,7 @@ class IsrChangesTest {
     }
 
     @Test
-    void whoLeavesAndComesBackIsCountedOnceEach() {
+    void aShrinkAndAnExpansionAreEachCountedOnce() {
         isr(List.of(1, 2));
         isr(List.of(1, 2, 3));
         assertThat(changes.shrinks()).isEqualTo(1);
@@ -36,7 +36,7 @@ class IsrChangesTest {
     }
 
     @Test
-    void whatAnotherBrokerLeadsIsTheOthersToCount() {
+    void partitionsThatAnotherBrokerLeadsAreNotCounted() {
         PartitionImage now = image.partition(TOPIC, 0);
         follow(changed(now.withLeader(2, List.of(2, 3), List.of())));
         isr(List.of(2));

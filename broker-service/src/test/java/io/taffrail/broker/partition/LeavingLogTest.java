@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replica leaves this broker while its log is being synced, and another comes in its place. */
+/**
+ * A replica is removed from this broker while its log is being synced, and another one replaces it.
+ */
 class LeavingLogTest {
 
     private static final PartitionId ID = new PartitionId("orders", new UUID(0, 1), 0);
@@ -81,7 +83,7 @@ class LeavingLogTest {
     }
 
     @Test
-    void aReplicaThatComesAndGoesAgainMeanwhileClosesNoFileThatIsBeingSynced() throws IOException {
+    void aReplicaThatIsAddedAndRemovedMeanwhileClosesNoFileThatIsBeingSynced() throws IOException {
         store.delete(ID, null, loop);
 
         endSync();
@@ -90,7 +92,7 @@ class LeavingLogTest {
     }
 
     @Test
-    void whenTheDiskFailsUnderTheSyncTheReplicaComesBackOnAnotherOne() throws IOException {
+    void whenTheDiskFailsDuringTheSyncTheReplicaReturnsOnAnotherDisk() throws IOException {
         log.failSync(sync, new IOException("the disk fails"));
         loop.fireTimers();
 

@@ -17,7 +17,7 @@ class LogConfigsTest {
 
     private static final String TOPIC = "orders";
 
-    /** Settings that others than the log go by. */
+    /** Settings that components other than the log use. */
     private static final Set<String> NOT_OF_THE_LOG =
             Set.of(
                     "confluent.key.schema.validation",
@@ -29,7 +29,7 @@ class LogConfigsTest {
                     "follower.replication.throttled.replicas");
 
     @Test
-    void everySettingOfATopicThatCanBeChangedChangesItsLog() {
+    void everyChangeableTopicSettingChangesTheLogConfig() {
         var without = new TreeSet<String>();
         for (ConfigKey key : TopicConfigs.all().keys()) {
             String compression =
@@ -47,7 +47,7 @@ class LogConfigsTest {
     }
 
     @Test
-    void aBrokersFileMayAskForMoreReplicasThanTheControllersAndNotForFewer() {
+    void aBrokersFileMayRequireMoreReplicasThanTheControllersButNotFewer() {
         assertThat(minInSync("2", "1")).isEqualTo(2);
         assertThat(minInSync("1", "2")).isEqualTo(2);
     }
@@ -66,7 +66,7 @@ class LogConfigsTest {
                 TOPIC);
     }
 
-    /** A value that is allowed and not the default; null where there is none. */
+    /** A valid value other than the default; null if there is none. */
     private static String otherValue(ConfigKey key) {
         for (String candidate :
                 new String[] {

@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code flush.messages} and {@code flush.ms}, each where it takes effect. */
+/** The effects of {@code flush.messages} and {@code flush.ms}. */
 class LogFlushTest {
 
     @TempDir Path root;
@@ -37,7 +37,7 @@ class LogFlushTest {
     }
 
     @Test
-    void aSyncIsAskedForWhenSoManyRecordsAreUnsynced() throws IOException {
+    void aSyncIsRequestedWhenEnoughRecordsAreUnsynced() throws IOException {
         open(10, Long.MAX_VALUE);
         append(9);
         assertThat(store.isHeld()).isFalse();
@@ -50,7 +50,7 @@ class LogFlushTest {
     }
 
     @Test
-    void whatGathersDuringASyncIsCountedWhenItEnds() throws IOException {
+    void recordsAppendedDuringASyncAreCountedWhenItEnds() throws IOException {
         open(10, Long.MAX_VALUE);
         append(10);
         append(10);
@@ -77,7 +77,7 @@ class LogFlushTest {
     }
 
     @Test
-    void aLogThatIsGoneIsNotSyncedByAnOldTimer() throws IOException {
+    void aRemovedLogIsNotSyncedByAnOldTimer() throws IOException {
         open(1000, 250);
         append(1);
         flush.cancel();

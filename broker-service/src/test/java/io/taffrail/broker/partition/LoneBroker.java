@@ -23,9 +23,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Broker 1 with its replica of {@code orders-0}, or of another topic, which it leads at first.
- * Everything happens on the caller's thread, and syncs are over at once. The other replica, broker
- * 2, is what the test says.
+ * Broker 1 with its replica of {@code orders-0} or of another topic, which it initially leads.
+ * Everything runs on the caller's thread, and syncs complete immediately. The test plays the other
+ * replica, broker 2.
  */
 public final class LoneBroker {
 
@@ -57,7 +57,7 @@ public final class LoneBroker {
     }
 
     /**
-     * @param news what the controller answers when it is asked for news
+     * @param news the controller's response to a metadata refresh
      */
     LoneBroker(Path directory, Supplier<CompletableFuture<Boolean>> news) throws IOException {
         this(directory, news, TOPIC, TopicSchemas.NONE, Clock.system());
@@ -107,19 +107,19 @@ public final class LoneBroker {
         return assigned().leaderEpoch();
     }
 
-    /** Both replicas are in sync, and that one leads from now on, in the next epoch. */
+    /** Elects that broker in the next epoch, with both replicas in sync. */
     public void elect(int leader) {
         PartitionImage elected = assigned().withLeader(leader, List.of(ID, OTHER), List.of());
         follow(new PartitionChanged(TOPIC_ID, elected, ChangeReason.LEADER_ELECTED));
     }
 
-    /** The other replica is out of sync from now on, so that no append waits for it. */
+    /** Removes the other replica from the ISR, so that no append waits for it. */
     public void leadAlone() {
         PartitionImage alone = assigned().withLeader(ID, List.of(ID), List.of());
         follow(new PartitionChanged(TOPIC_ID, alone, ChangeReason.LEADER_ELECTED));
     }
 
-    /** As a producer sends them to this broker. */
+    /** Appends records as a producer would. */
     public void append(int records) {
         partition()
                 .append(
@@ -131,7 +131,7 @@ public final class LoneBroker {
                                 answer -> {}));
     }
 
-    /** The other one, which follows, has everything that this broker has. */
+    /** Reports that the follower has all of this broker's records. */
     public void otherHasAll() {
         otherHas(partition().view().log().endOffset());
     }
@@ -144,7 +144,7 @@ public final class LoneBroker {
         read.tell(partition(), partition().view());
     }
 
-    /** Time goes by in which nobody is heard but whom the test lets speak. */
+    /** Advances time without any contact except what the test provides. */
     public void beSilentFor(long ms) {
         for (long passed = 0; passed < ms; passed += 100) {
             if (contacts.beat()) {
@@ -153,7 +153,7 @@ public final class LoneBroker {
         }
     }
 
-    /** The loop has more to do until {@link #rest}, so that appends gather. */
+    /** Makes the loop busy until {@link #rest}, so that appends accumulate. */
     void beBusy() {
         loop.beBusy();
     }
@@ -162,7 +162,7 @@ public final class LoneBroker {
         loop.rest();
     }
 
-    /** As much time goes by as any timer waits for. */
+    /** Fires all timers. */
     void fireTimers() {
         loop.fireTimers();
     }
@@ -179,12 +179,12 @@ public final class LoneBroker {
         pauseDetector.assure(List.of(loop), pauseDetector.suspicions());
     }
 
-    /** A controller answers a heartbeat. */
+    /** A controller responds to a heartbeat. */
     public void controllerAnswers() {
         contacts.toldToServe();
     }
 
-    /** The other one, which leads, sends what comes next. */
+    /** The other broker, as the leader, sends the next records. */
     public void otherSends(int records, long highWatermark) {
         long end = partition().view().log().endOffset();
         ByteBuffer batch = TestLog.batch(end, records, leaderEpoch());
@@ -193,7 +193,7 @@ public final class LoneBroker {
                 .join();
     }
 
-    /** The topic gets the setting while the broker runs. */
+    /** Changes a topic setting dynamically. */
     public void set(String setting, String value) {
         follow(new ConfigChanged(ConfigResource.topic(topic), setting, value));
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** The schema registry's topic in memory, with a record in each batch. */
+/** The schema registry's topic in memory, with one record per batch. */
 final class MemorySchemaLog implements SchemaLog {
 
     private final List<ByteBuffer> batches = new ArrayList<>();
@@ -24,24 +24,24 @@ final class MemorySchemaLog implements SchemaLog {
     private boolean hasLeader = true;
     private CompletableFuture<Void> reads = CompletableFuture.completedFuture(null);
 
-    /** Its leader has died, until another one is elected. */
+    /** Simulates the loss of the topic's leader until another is elected. */
     void hasLeader(boolean hasLeader) {
         this.hasLeader = hasLeader;
     }
 
-    /** What is read from now on comes when the result is completed. */
+    /** Delays subsequent reads until the result is completed. */
     CompletableFuture<Void> holdReads() {
         reads = new CompletableFuture<>();
         return reads;
     }
 
-    /** The topic is deleted, and made again without a schema. */
+    /** Deletes the topic and recreates it without any schema. */
     void beginAgain() {
         topicId = UUID.randomUUID();
         batches.clear();
     }
 
-    /** As a version with the same number. */
+    /** Registers the schema with its ID as the version number. */
     void register(String subject, int schemaId) {
         register(subject, schemaId, "{\"type\":\"record\",\"name\":\"shop.Order\"}", false);
     }

@@ -8,7 +8,7 @@ import io.taffrail.broker.storage.validation.AppendOrigin;
 import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.kernel.disk.DiskFullException;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Loop;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Broker 2 is to follow broker 1, and its log cannot be opened yet. */
+/** Broker 2 is assigned to follow broker 1, but its log cannot be opened yet. */
 class OpeningLaterTest {
 
     private static final PartitionId ID = new PartitionId("orders", new UUID(0, 1), 0);
@@ -41,7 +41,7 @@ class OpeningLaterTest {
     }
 
     @Test
-    void aFollowerWhoseDiskIsFullFollowsAsSoonAsThereIsRoom() {
+    void aFollowerWhoseDiskIsFullFollowsAsSoonAsThereIsSpace() {
         failures.add(new DiskFullException("no space left"));
         failures.add(new DiskFullException("no space left"));
 
@@ -54,7 +54,7 @@ class OpeningLaterTest {
     }
 
     @Test
-    void aFollowerWhoseEarlierLogIsBeingDeletedFollowsWhenThatIsGone() {
+    void aFollowerWhoseEarlierLogIsBeingDeletedFollowsAfterTheDeletion() {
         failures.add(new LogLeavingException(ID));
 
         CompletableFuture<FollowResult> position = follower.replicaPosition(0);
@@ -65,7 +65,7 @@ class OpeningLaterTest {
     }
 
     @Test
-    void aFollowerWhoseDiskIsBrokenSaysSoAtOnce() {
+    void aFollowerWhoseDiskIsBrokenReportsThatImmediately() {
         failures.add(new IOException("the disk fails"));
 
         assertThat(follower.replicaPosition(0))
@@ -73,7 +73,7 @@ class OpeningLaterTest {
     }
 
     @Test
-    void aFollowerThatHasEndedMeanwhileOpensNothing() {
+    void aFollowerThatWasClosedMeanwhileOpensNothing() {
         failures.add(new LogLeavingException(ID));
         CompletableFuture<FollowResult> position = follower.replicaPosition(0);
 
@@ -85,7 +85,7 @@ class OpeningLaterTest {
     }
 
     @Test
-    void anAppendToOneThatHasEndedIsSentToTheLeaderThere() {
+    void anAppendToAClosedPartitionIsRedirectedToTheLeader() {
         var answers = new ArrayList<AppendResult>();
         follower.become(
                 PartitionImage.created(0, List.of(1, 2), List.of(1, 2))
@@ -105,7 +105,7 @@ class OpeningLaterTest {
         assertThat(answers)
                 .singleElement()
                 .extracting(answer -> ((AppendResult.Refused) answer).rejected().reason())
-                .isEqualTo(Rejection.NOT_LEADER_OR_FOLLOWER);
+                .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test
@@ -133,7 +133,7 @@ class OpeningLaterTest {
         assertThat(appended).containsExactly(false, false, false, false, true, true, true);
     }
 
-    /** Fails as the test says, and then opens. */
+    /** Fails as the test specifies, and then opens the log. */
     private final class FailingStore extends SyncedAtOnce {
 
         FailingStore() throws IOException {

@@ -9,7 +9,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A shard that broker 1 leads and broker 2 follows, while another gateway becomes its owner: the
- * leader epoch rises under the same leader.
+ * A coordinator partition that broker 1 leads and broker 2 follows gets a new gateway as its owner.
+ * The leader epoch is incremented under the same leader.
  */
 class OwnerChangeTest {
 
@@ -45,7 +45,7 @@ class OwnerChangeTest {
     }
 
     @Test
-    void theNewOwnerAppendsAtOnceAndTheFollowerGoesOnWithoutCuttingItsLog() {
+    void theNewOwnerAppendsImmediatelyAndTheFollowerContinuesWithoutTruncating() {
         List<AppendResult> before = append(image.leaderEpoch());
         replicate();
         replicate();
@@ -64,19 +64,19 @@ class OwnerChangeTest {
     }
 
     @Test
-    void whatTheOwnerBeforeStillSendsIsRefused() {
+    void writesOfThePreviousOwnerAreRejected() {
         int epochBefore = image.leaderEpoch();
         changeOwner(1001);
 
         assertThat(append(epochBefore))
                 .singleElement()
                 .extracting(result -> ((Refused) result).rejected().reason())
-                .isEqualTo(Rejection.FENCED_LEADER_EPOCH);
+                .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
         assertThat(leader.view().log().endOffset()).isZero();
     }
 
     @Test
-    void whoWaitsForAnAcknowledgementIsAnsweredAtTheChangeAndItsRecordsStay() {
+    void aPendingAppendGetsAResponseAtTheChangeAndItsRecordsStay() {
         List<AppendResult> waiting = append(image.leaderEpoch());
         assertThat(waiting).isEmpty();
 
@@ -85,7 +85,7 @@ class OwnerChangeTest {
         assertThat(waiting)
                 .singleElement()
                 .extracting(result -> ((Refused) result).rejected().reason())
-                .isEqualTo(Rejection.NOT_LEADER_OR_FOLLOWER);
+                .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         replicate();
         replicate();
         assertThat(leader.view().highWatermark())
@@ -94,7 +94,7 @@ class OwnerChangeTest {
     }
 
     @Test
-    void theHighWatermarkDoesNotGoBackAtTheChange() {
+    void theHighWatermarkDoesNotDecreaseAtTheChange() {
         append(image.leaderEpoch());
         replicate();
         replicate();
@@ -106,7 +106,7 @@ class OwnerChangeTest {
     }
 
     @Test
-    void whoWaitsForRecordsIsWokenAtTheChange() {
+    void aWaitingFetchIsWokenAtTheChange() {
         append(image.leaderEpoch());
         var woken = new ArrayList<String>();
         leader.pendingFetches().add(() -> woken.add("consumer"));
@@ -141,7 +141,7 @@ class OwnerChangeTest {
         return batch;
     }
 
-    /** One round of the follower: it asks for what comes next, and takes it in. */
+    /** One replication round: the follower fetches the next records and appends them. */
     private void replicate() {
         int epoch = image.leaderEpoch();
         var at = ((FollowResult.UpTo) follower.replicaPosition(epoch).join()).next();

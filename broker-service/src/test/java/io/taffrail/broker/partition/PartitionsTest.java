@@ -28,7 +28,7 @@ class PartitionsTest {
                     image -> new EffectiveConfigs(image, 1, Map.of()));
 
     @Test
-    void whatTheClusterAgreedOnBeforeThisRunRegisteredIsNotTakenUp() {
+    void metadataFromBeforeThisRunsRegistrationIsIgnored() {
         MetadataImage ofAnEarlierRun = led(MetadataImage.EMPTY, 7);
         partitions.follow(ofAnEarlierRun);
         assertThat(partitions.find("orders", 0)).as("before it is registered").isNull();
@@ -40,7 +40,7 @@ class PartitionsTest {
     }
 
     @Test
-    void aLeaderWhoseDiskFailedIsToBeFencedWhileAnotherReplicaCouldLead() {
+    void aLeaderWhoseDiskFailedMustBeFencedWhileAnotherReplicaCouldLead() {
         nodeEpoch = 0;
         MetadataImage leading = led(MetadataImage.EMPTY, 1);
         partitions.follow(leading);

@@ -14,7 +14,7 @@ class PauseDetectorTest {
     private final PauseDetector pauseDetector = new PauseDetector(clock, 1_000);
 
     @Test
-    void aBrokerWhoseHeartBeatsIsTrusted() {
+    void aBrokerThatTicksOnTimeIsTrusted() {
         for (int i = 0; i < 100; i++) {
             clock.advance(900);
             assertThat(pauseDetector.beat()).isFalse();
@@ -23,7 +23,7 @@ class PauseDetectorTest {
     }
 
     @Test
-    void whoLooksFirstAfterASilenceDoesNotTrust() {
+    void theFirstCheckAfterAPauseDetectsIt() {
         clock.advance(1_001);
         assertThat(pauseDetector.isTrusted(loop)).isFalse();
         assertThat(pauseDetector.beat()).isTrue();
@@ -31,7 +31,7 @@ class PauseDetectorTest {
     }
 
     @Test
-    void aBeatAfterASilenceDoesNotHideIt() {
+    void aTickAfterAPauseDoesNotHideIt() {
         clock.advance(60_000);
         assertThat(pauseDetector.beat()).isTrue();
         assertThat(pauseDetector.isTrusted(loop)).isFalse();
@@ -39,7 +39,7 @@ class PauseDetectorTest {
     }
 
     @Test
-    void trustComesBackToEachLoopThatHasHeardTheController() {
+    void trustIsRestoredForEachLoopThatHasAppliedTheRefresh() {
         clock.advance(60_000);
         pauseDetector.beat();
         pauseDetector.assure(List.of(loop), pauseDetector.suspicions());
@@ -48,7 +48,7 @@ class PauseDetectorTest {
     }
 
     @Test
-    void anAnswerFromBeforeTheNextSilenceAssuresNothing() {
+    void aResponseFromBeforeTheNextPauseConfirmsNothing() {
         clock.advance(60_000);
         pauseDetector.beat();
         int asOf = pauseDetector.suspicions();

@@ -8,7 +8,7 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ class PendingAcksTest {
     }
 
     @Test
-    void oneAdvanceAcknowledgesAllThatItPasses() {
+    void oneAdvanceAcknowledgesAllAppendsBelowIt() {
         add(0, 4, 100);
         add(5, 9, 100);
         add(10, 14, 100);
@@ -39,20 +39,20 @@ class PendingAcksTest {
     }
 
     @Test
-    void whoseTimeIsUpIsToldSoAndTheOthersGoOnWaiting() {
+    void expiredAppendsTimeOutAndTheOthersKeepWaiting() {
         add(0, 4, 50);
         add(5, 9, 100);
-        acks.expire(60, new Rejected(Rejection.REQUEST_TIMED_OUT, "too slow"));
+        acks.expire(60, new Rejected(ErrorCode.REQUEST_TIMED_OUT, "too slow"));
         assertThat(answers).hasSize(1).allMatch(answer -> answer instanceof Refused);
         acks.onReached(10);
         assertThat(answers).last().isEqualTo(appended(5, 9));
     }
 
     @Test
-    void aLostLeadershipFailsAllThatWait() {
+    void losingLeadershipFailsAllPendingAppends() {
         add(0, 4, 100);
         add(5, 9, 100);
-        var reason = new Rejected(Rejection.NOT_LEADER_OR_FOLLOWER, "moved");
+        var reason = new Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER, "moved");
         acks.failAll(reason);
         assertThat(answers).containsExactly(new Refused(reason), new Refused(reason));
         assertThat(acks.isEmpty()).isTrue();
@@ -63,7 +63,7 @@ class PendingAcksTest {
         add(0, 4, 100);
         var marker = new AppendRequest(ByteBuffer.allocate(0), AppendOrigin.NEXT_EPOCH_MARKER);
         acks.add(new PendingAppend(marker, Acks.ALL, 100, () -> {}, answers::add), appended(5, 5));
-        var reason = new Rejected(Rejection.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "too few");
+        var reason = new Rejected(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, "too few");
 
         acks.failTransactional(reason);
         acks.onReached(6);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Appends that come together, of which some have a precondition. */
+/** Appends that arrive together, some with a precondition. */
 class PreconditionTest {
 
     private static final PartitionId ID = new PartitionId("orders", new UUID(0, 1), 0);
@@ -27,7 +27,7 @@ class PreconditionTest {
     private final List<String> heard = new ArrayList<>();
 
     @Test
-    void eachIsJudgedByALogThatHasAllBeforeIt() throws IOException {
+    void eachIsEvaluatedAfterAllEarlierAppendsAreWritten() throws IOException {
         var loop = new HandLoop();
         var image = PartitionImage.created(0, List.of(1), List.of(1));
         var ports = QuietPorts.of(1, new SyncedAtOnce(root, 1), () -> 5);

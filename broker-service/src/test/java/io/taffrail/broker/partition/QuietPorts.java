@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** What a partition needs of its broker, where every other node is active and nobody answers. */
+/** A partition's broker dependencies, where every other node is active and none responds. */
 final class QuietPorts {
 
     private static final FollowedPartitions NOBODY =
@@ -29,7 +29,9 @@ final class QuietPorts {
 
     private QuietPorts() {}
 
-    /** As a broker has it; who never calls {@link LastContacts#beat} stops its time. */
+    /**
+     * Configured as in a broker. Its time stands still unless {@link LastContacts#beat} is called.
+     */
     static LastContacts contacts() {
         return new LastContacts(new DeposedLeaderRule(2_000, 1_000), BEAT_MS);
     }

@@ -85,7 +85,7 @@ class RejectedStartTest {
     }
 
     @Test
-    void anOlderCopyDoesNotReplaceAnOnlyReplica() throws IOException {
+    void anOlderCopyDoesNotReplaceASoleReplica() throws IOException {
         broker.create("stock", 1);
         broker.append("stock", 3);
         broker.stop();
@@ -113,7 +113,7 @@ class RejectedStartTest {
     }
 
     @Test
-    void metadataThatHasOutgrownWhatTheBrokerSawIsStillAnotherHistory() throws IOException {
+    void metadataThatHasOutgrownWhatTheBrokerSawIsStillADifferentHistory() throws IOException {
         broker.create("stock", 2);
         MetadataImage older = broker.image;
         broker.change(

@@ -31,28 +31,28 @@ class ReplicaReadTest {
     }
 
     @Test
-    void whoAgreesMayReadEverythingAndNotOnlyWhatIsReplicated() {
+    void aMatchingFollowerMayReadBeyondTheHighWatermark() {
         assertThat(look(5, 5, 12)).isEqualTo(new Agrees(15));
         assertThat(look(5, 2, 10)).isEqualTo(new Agrees(15));
     }
 
     @Test
-    void whoHasMoreOfAnEpochThanTheLeaderIsToldWhereItEnded() {
+    void aFollowerWithMoreOfAnEpochThanTheLeaderGetsItsEndOffset() {
         assertThat(look(5, 2, 13)).isEqualTo(new Diverges(new EpochEnd(2, 10)));
     }
 
     @Test
-    void whoHasAnEpochThatTheLeaderNeverHadIsToldOfTheOneBefore() {
+    void aFollowerWithAnEpochThatTheLeaderNeverHadGetsThePreviousEpoch() {
         assertThat(look(5, 4, 10)).isEqualTo(new Diverges(new EpochEnd(2, 10)));
     }
 
     @Test
-    void anEmptyFollowerNamesNoEpochAndAgrees() {
+    void anEmptyFollowerSpecifiesNoEpochAndMatches() {
         assertThat(look(5, -1, 0)).isEqualTo(new Agrees(15));
     }
 
     @Test
-    void noOtherEpochThanTheLeadersOwnIsServed() {
+    void onlyTheCurrentLeaderEpochIsServed() {
         assertThat(look(4, 2, 10)).isEqualTo(new Refused(EpochComparison.FENCED));
         assertThat(look(6, 2, 10)).isEqualTo(new Refused(EpochComparison.UNKNOWN));
     }
@@ -65,7 +65,7 @@ class ReplicaReadTest {
     }
 
     @Test
-    void whoIsNoReplicaIsRefused() {
+    void aBrokerThatIsNotAReplicaIsRejected() {
         assertThat(read(5, 5, 12).look(leading(), false))
                 .isEqualTo(new Refused(EpochComparison.NOT_SERVING));
     }

@@ -35,7 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Broker 1 starts again with a log of 200 records, of which some have rotted meanwhile. */
+/**
+ * Broker 1 restarts with a log of 200 records, some of which have been corrupted in the meantime.
+ */
 class ReplicaRepairTest {
 
     private static final int RECORDS = 200;
@@ -196,7 +198,7 @@ class ReplicaRepairTest {
     }
 
     @Test
-    void whatRottedIsNotGivenToAnybody() throws IOException {
+    void corruptDataIsNeverServed() throws IOException {
         flip(segment(1, 0), 75, 3);
         startAgain();
 
@@ -208,7 +210,7 @@ class ReplicaRepairTest {
     }
 
     @Test
-    void whateverBitOfASealedSegmentRotsIsMendedFromAnotherReplica() throws IOException {
+    void anyFlippedBitOfASealedSegmentIsRepairedFromAnotherReplica() throws IOException {
         var random = new Random(SEED);
         byte[] whole = Files.readAllBytes(segment(1, 1));
         int batchBytes = TestLog.batch(1).remaining();
@@ -231,9 +233,9 @@ class ReplicaRepairTest {
         startAgain();
     }
 
-    /** It looks as if it were the batch before, and the segment as if it ended too early. */
+    /** The batch then looks like the previous one, and the segment seems to end too early. */
     @Test
-    void theFirstOffsetOfTheLastBatchOfASegmentIsMendedThere() throws IOException {
+    void theBaseOffsetOfASegmentsLastBatchIsRepairedInThatSegment() throws IOException {
         byte[] whole = Files.readAllBytes(segment(1, 1));
         flip(segment(1, 1), whole.length - TestLog.batch(1).remaining() + 7, 0);
         ReplicaRepair repair = startAgain();
@@ -253,7 +255,7 @@ class ReplicaRepairTest {
     }
 
     @Test
-    void aBlockThatWasLostIsMendedBatchByBatch() throws IOException {
+    void aLostBlockIsRepairedBatchByBatch() throws IOException {
         byte[] whole = Files.readAllBytes(segment(1, 0));
         try (var opened = new RandomAccessFile(segment(1, 0).toFile(), "rw")) {
             opened.seek(1_000);
@@ -266,7 +268,7 @@ class ReplicaRepairTest {
     }
 
     @Test
-    void aReplicaThatIsDamagedInTheSamePlaceIsOfNoUseAndTheNextOneIsAsked() throws IOException {
+    void aReplicaWithTheSameDamageIsSkippedForTheNextOne() throws IOException {
         flip(segment(1, 0), 75, 3);
         others.get(3).stop();
         flip(segment(3, 0), 70, 1);
@@ -277,9 +279,9 @@ class ReplicaRepairTest {
         assertThat(asked).containsExactly(3, 2);
     }
 
-    /** The other one has not yet cut off what it had from a leader that was deposed. */
+    /** The other replica has not yet truncated the records of a deposed leader. */
     @Test
-    void aBatchOfAnotherLeaderEpochIsOfNoUseAndTheNextReplicaIsAsked() throws IOException {
+    void aBatchOfAnotherLeaderEpochIsIgnoredAndTheNextReplicaIsTried() throws IOException {
         flip(segment(1, 0), 75, 3);
         others.get(3).stop();
         flip(segment(3, 0), LEADER_EPOCH_LAST_BYTE, 0);
@@ -291,7 +293,7 @@ class ReplicaRepairTest {
     }
 
     @Test
-    void whereNobodyHasItWholeItStaysAndIsTriedAgainLater() throws IOException {
+    void withoutAnIntactCopyTheDamageStaysAndIsRetriedLater() throws IOException {
         flip(segment(1, 0), 75, 3);
         ReplicaRepair repair = startAgain();
         Map<Integer, Replica> all = Map.copyOf(others);
@@ -368,7 +370,7 @@ class ReplicaRepairTest {
     }
 
     @Test
-    void whatIsNotReplicatedIsLeftAloneSinceItMayBeCut() throws IOException {
+    void unreplicatedRecordsAreNotRepairedBecauseTheyMayBeTruncated() throws IOException {
         flip(segment(1, 0), 75, 3);
         ReplicaRepair repair = startAgain();
         published.publish(log.view(), new Role.Follower(2, 0), 0, false);

@@ -42,8 +42,8 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**
- * Broker 1 on real directories, across its runs. The test is the controller, and everything happens
- * on its thread.
+ * Broker 1 on real directories, across restarts. The test acts as the controller, and everything
+ * runs on its thread.
  */
 final class RestartedBroker {
 
@@ -109,7 +109,7 @@ final class RestartedBroker {
         partitions = null;
     }
 
-    /** Leaves the files as they are now. */
+    /** Simulates a crash, which leaves the files in their current state. */
     void crash(Path scratch) throws IOException {
         Path directory = paths.getFirst();
         copy(directory, scratch);
@@ -132,7 +132,7 @@ final class RestartedBroker {
         }
     }
 
-    /** Broker 1 leads it, and alone is in sync. */
+    /** Creates a topic with broker 1 as its leader and only in-sync replica. */
     void create(String topic, Integer... replicas) {
         apply(
                 new TopicCreated(
@@ -161,7 +161,7 @@ final class RestartedBroker {
                         ChangeReason.LEADER_ELECTED));
     }
 
-    /** The controller has applied the reports, and elected that broker. */
+    /** The controller applies the reports and elects that broker. */
     void answerAndElect(String topic, int leader) {
         change(
                 topic,
@@ -180,7 +180,7 @@ final class RestartedBroker {
         return partitions.find(topic, 0);
     }
 
-    /** Batches of ten records. */
+    /** Appends batches of ten records. */
     void append(String topic, int batches) {
         for (int i = 0; i < batches; i++) {
             partition(topic)

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records of a topic that asks for schemas, and a registry in memory. */
+/** Records of a topic with schema validation, and an in-memory registry. */
 class SchemaValidationTest {
 
     private static final int KNOWN = 7;
@@ -58,7 +58,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void recordsWithARegisteredSchemaAreTakenAndSoAreDeletions() {
+    void recordsWithARegisteredSchemaAndTombstonesAreAccepted() {
         send("a", value(KNOWN), null);
         broker.set(SchemaConfigs.KEY_VALIDATION, "true");
         registry.register("orders-key", NEW);
@@ -67,7 +67,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aRecordWithoutASchemaIsNamedByItsIndex() {
+    void aRecordWithoutASchemaIsReportedByItsIndex() {
         send("a", value(KNOWN), text("plain"), null, new byte[] {0, 0, 0});
         assertThat(heard).containsExactly("a INVALID_RECORD");
         assertThat(refusal.records()).extracting(RecordFault::index).containsExactly(1, 3);
@@ -79,7 +79,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aSchemaOfAnotherSubjectIsRefusedWithItsIdAndTheSubject() {
+    void aSchemaOfAnotherSubjectIsRejectedWithItsIdAndTheSubject() {
         registry.register("payments-value", NEW);
         send("a", value(NEW));
         assertThat(refusal.rejected().message())
@@ -90,7 +90,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aSchemaThatWasRegisteredAMomentAgoIsWaitedFor() {
+    void aRecordWaitsForASchemaThatWasJustRegistered() {
         news = new CompletableFuture<>();
         registry.register("orders-value", NEW);
         send("a", value(NEW));
@@ -104,7 +104,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void whatItsProducerSendsMeanwhileWaitsBehindItAndOthersPass() {
+    void laterBatchesOfItsProducerWaitBehindItAndOthersProceed() {
         news = new CompletableFuture<>();
         registry.register("orders-value", NEW);
         broker.beBusy();
@@ -122,7 +122,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void theDeathOfTheRegistrysLeaderDelaysRecordsWithANewSchema() {
+    void theLossOfTheRegistrysLeaderDelaysRecordsWithANewSchema() {
         registry.hasLeader(false);
         registry.register("orders-value", NEW);
         send("a", value(NEW));
@@ -135,7 +135,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void withoutTheRegistryNothingUnknownIsTakenAndNothingRefusedForGood() {
+    void withoutTheRegistryUnknownSchemasAreRejectedWithARetriableError() {
         registry.hasLeader(false);
         send("a", value(NEW));
         registryLoop.fireTimers();
@@ -149,7 +149,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void anotherLeaderOfTheTopicAnswersForWhatWaits() {
+    void aLeaderChangeFailsTheWaitingAppends() {
         news = new CompletableFuture<>();
         send("a", value(NEW));
         broker.elect(LoneBroker.OTHER);
@@ -158,7 +158,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aDeletedSchemaCountsUntilItIsGoneForGood() {
+    void aDeletedSchemaCountsUntilItIsPermanentlyDeleted() {
         registry.register("orders-value", KNOWN, "\"string\"", true);
         registryLoop.fireTimers();
         send("a", value(KNOWN));
@@ -170,7 +170,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aTopicThatWasMadeAgainHasOtherSchemas() {
+    void aRecreatedRegistryTopicHasOtherSchemas() {
         registry.write(text("no"), text("entry"));
         registryLoop.fireTimers();
         send("a", value(KNOWN));
@@ -182,7 +182,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aTopicThatAsksAgainWhileTheRegistryIsReadMissesNothing() {
+    void reenablingValidationWhileTheRegistryIsReadMissesNoSchema() {
         registry.register("orders-value", NEW);
         CompletableFuture<Void> reads = registry.holdReads();
         registryLoop.fireTimers();
@@ -215,7 +215,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aConditionIsJudgedAgainWhenTheWaitIsOver() {
+    void aConditionIsEvaluatedAgainAfterTheWait() {
         news = new CompletableFuture<>();
         registry.register("orders-value", NEW);
         var batch = new BatchWriter(Compression.NONE, 1 << 20);
@@ -267,7 +267,7 @@ class SchemaValidationTest {
     }
 
     @Test
-    void aTopicThatAsksForNoneTakesEverything() {
+    void aTopicWithoutValidationAcceptsEverything() {
         broker.set(SchemaConfigs.VALUE_VALIDATION, "false");
         registry.hasLeader(false);
         send("a", text("plain"));
@@ -284,7 +284,7 @@ class SchemaValidationTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Packed, as most batches are. */
+    /** Compressed, as most batches are. */
     private void send(String name, byte[]... values) {
         var batch = new BatchWriter(Compression.GZIP, 1 << 20);
         for (byte[] value : values) {

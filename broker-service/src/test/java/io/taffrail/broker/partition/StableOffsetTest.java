@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Up to where consumers of committed records read, on a leader with one follower. */
+/** The last stable offset, on a leader with one follower. */
 class StableOffsetTest {
 
     private static final long PRODUCER = 7;
@@ -65,7 +65,7 @@ class StableOffsetTest {
     }
 
     @Test
-    void aFollowerKnowsItToo() {
+    void aFollowerKnowsTheLastStableOffsetToo() {
         appendInTransaction("a", 0, 0);
         broker.append(1);
         broker.otherHasAll();

@@ -101,7 +101,7 @@ class StrayLogTest {
     }
 
     @Test
-    void aRecreatedTopicThatWasNeverUsedIsNotTakenForALostLog() throws IOException {
+    void aRecreatedTopicThatWasNeverUsedIsNotMistakenForALostLog() throws IOException {
         broker.create("visits", 1);
         broker.append("visits", 9);
         broker.checkpoint();

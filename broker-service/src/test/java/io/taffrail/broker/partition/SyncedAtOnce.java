@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** One real directory, whose syncs are over before they are waited for. */
+/** One real directory, whose syncs complete synchronously. */
 class SyncedAtOnce extends UnusedStore {
 
     private final LogDirectory directory;

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
-/** A log in a directory of its own, and the batches that tests put there. */
+/** A log in its own directory, and test batches for it. */
 final class TestLog {
 
     static final long NOW_MS = 1_700_000_000_000L;
@@ -31,7 +31,7 @@ final class TestLog {
                         new BatchValidator());
     }
 
-    /** As a client sends it. */
+    /** A batch as a client sends it. */
     static ByteBuffer batch(int records) {
         var writer = new BatchWriter(Compression.NONE, 1 << 20);
         for (int i = 0; i < records; i++) {
@@ -49,7 +49,7 @@ final class TestLog {
         return writer.build();
     }
 
-    /** As a leader of that epoch numbered it. */
+    /** A batch with the offsets that a leader of that epoch assigned. */
     static ByteBuffer batch(long firstOffset, int records, int leaderEpoch) {
         ByteBuffer batch = batch(records);
         var header = new BatchHeader().wrap(batch, 0);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is counted of a topic's records as they come, are refused, and come from a leader. */
+/** The traffic counters for a topic's produced, rejected and replicated records. */
 class TrafficTest {
 
     private static final long BATCH_BYTES = TestLog.batch(3).remaining();
@@ -26,7 +26,7 @@ class TrafficTest {
     }
 
     @Test
-    void whatProducersAppendIsCountedInRecordsAndBytes() {
+    void producedBatchesAreCountedInRecordsAndBytes() {
         broker.append(3);
         broker.append(3);
         assertThat(traffic.recordsIn()).isEqualTo(6);
@@ -36,7 +36,7 @@ class TrafficTest {
     }
 
     @Test
-    void whatAFollowerIsAskedToAppendCountsAsRefused() {
+    void aProduceToAFollowerCountsAsRejected() {
         broker.elect(LoneBroker.OTHER);
         broker.append(3);
         assertThat(traffic.produces()).isEqualTo(1);
@@ -45,7 +45,7 @@ class TrafficTest {
     }
 
     @Test
-    void whatComesFromALeaderCountsAsReplicatedAndNotAsProduced() {
+    void recordsFromALeaderCountAsReplicatedAndNotAsProduced() {
         broker.elect(LoneBroker.OTHER);
         broker.otherSends(3, 0);
         assertThat(traffic.replicaBytesIn()).isEqualTo(BATCH_BYTES);
@@ -53,7 +53,7 @@ class TrafficTest {
     }
 
     @Test
-    void aFollowerIsBehindByWhatItsLeaderHasReplicatedAndItLacks() {
+    void aFollowersLagIsItsDistanceToTheLeadersHighWatermark() {
         broker.elect(LoneBroker.OTHER);
         assertThat(broker.partition().replicaLag()).as("the leader has said nothing").isNull();
         broker.otherSends(3, 10);
@@ -65,7 +65,7 @@ class TrafficTest {
     }
 
     @Test
-    void theTimeBehindRunsFromWhenTheFollowerLastHadEverything() {
+    void theLagTimeStartsWhenTheFollowerWasLastCaughtUp() {
         var inStep = ReplicaLag.after(null, 0, 1_000);
         var behind = ReplicaLag.after(ReplicaLag.after(inStep, 5, 2_000), 3, 4_000);
         assertThat(behind.seconds(6_500, true)).isEqualTo(4.5);
@@ -74,7 +74,7 @@ class TrafficTest {
     }
 
     @Test
-    void aTopicThatIsGoneLeavesItsPartInTheSum() {
+    void aDeletedTopicStaysInTheTotal() {
         var broker = new Traffic();
         broker.of("orders").onProduced(1, 0, 3, 100);
         broker.of("bills").onProduced(1, 0, 2, 50);

@@ -9,7 +9,7 @@ import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first batches of transactions, which wait for the coordinator's word. */
+/** The first batches of transactions, which wait for the coordinator's confirmation. */
 class TransactionStartsTest {
 
     private static final PartitionId ID = new PartitionId("orders", new UUID(0, 1), 0);
@@ -60,7 +60,7 @@ class TransactionStartsTest {
     }
 
     @Test
-    void whatItsProducerSendsMeanwhileWaitsBehindIt() {
+    void laterBatchesOfItsProducerWaitBehindIt() {
         loop.beBusy();
         send("a", 0, 0, FOR_EVER);
         send("b", 0, 1, FOR_EVER);
@@ -75,10 +75,10 @@ class TransactionStartsTest {
     }
 
     @Test
-    void whatMayPassIsAskedAgainMoreAndMoreSeldom() {
+    void retriableErrorsAreRetriedWithIncreasingBackoff() {
         send("a", 0, 0, FOR_EVER);
         for (long pauseMs : List.of(2, 4, 8, 16, 32, 50, 50)) {
-            answer(Rejection.CONCURRENT_TRANSACTIONS);
+            answer(ErrorCode.CONCURRENT_TRANSACTIONS);
             assertThat(loop.delaysMs()).contains(pauseMs);
             loop.fireTimers();
         }
@@ -88,10 +88,10 @@ class TransactionStartsTest {
     }
 
     @Test
-    void aRefusalIsThatOfAllThatWait() {
+    void aRejectionAppliesToAllWaitingBatches() {
         send("a", 0, 0, FOR_EVER);
         send("b", 0, 1, FOR_EVER);
-        answer(Rejection.TRANSACTION_ABORTABLE);
+        answer(ErrorCode.TRANSACTION_ABORTABLE);
 
         assertThat(heard)
                 .containsExactly(
@@ -101,10 +101,10 @@ class TransactionStartsTest {
     }
 
     @Test
-    void aNewerInstanceOfTheProducerIsJudgedByItself() {
+    void aNewerProducerEpochIsVerifiedSeparately() {
         send("old", 0, 0, FOR_EVER);
         send("new", 1, 0, FOR_EVER);
-        answer(Rejection.INVALID_PRODUCER_EPOCH);
+        answer(ErrorCode.INVALID_PRODUCER_EPOCH);
         assertThat(heard).containsExactly("old INVALID_PRODUCER_EPOCH to the client");
 
         answer(null);
@@ -112,7 +112,7 @@ class TransactionStartsTest {
     }
 
     @Test
-    void anAnswerFromBeforeAMarkerCountsForNothing() {
+    void aResponseFromBeforeAMarkerIsIgnored() {
         send("a", 0, 0, FOR_EVER);
         append(
                 "marker",
@@ -125,12 +125,12 @@ class TransactionStartsTest {
         assertThat(heard).containsExactly("marker at 0");
 
         loop.fireTimers();
-        answer(Rejection.INVALID_TXN_STATE);
+        answer(ErrorCode.INVALID_TXN_STATE);
         assertThat(heard).endsWith("a INVALID_TXN_STATE to the client");
     }
 
     @Test
-    void noProducerWaitsLongerThanItAskedFor() {
+    void noProducerWaitsLongerThanItsTimeout() {
         send("a", 0, 0, System.nanoTime() - 1);
         loop.fireTimers();
         assertThat(heard).containsExactly("a CONCURRENT_TRANSACTIONS to the client");
@@ -140,7 +140,7 @@ class TransactionStartsTest {
     }
 
     @Test
-    void aPartitionThatChangesLeadersAnswersAll() {
+    void aLeaderChangeFailsAllWaitingBatches() {
         send("a", 0, 0, FOR_EVER);
         var elsewhere =
                 PartitionImage.created(0, List.of(1, 2), List.of(1, 2))
@@ -150,9 +150,9 @@ class TransactionStartsTest {
     }
 
     /**
-     * @param refusal null for a yes
+     * @param refusal null to confirm
      */
-    private void answer(Rejection refusal) {
+    private void answer(ErrorCode refusal) {
         questions
                 .getLast()
                 .complete(Optional.ofNullable(refusal).map(reason -> new Rejected(reason, "")));

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses everything, so that a test's store has only what the test is to use. */
+/** Fails every operation, so that a test's store supports only what the test should use. */
 abstract class UnusedStore implements LogStore {
 
     @Override

@@ -31,7 +31,7 @@ class ByteRateTest {
     }
 
     @Test
-    void whatWasSentIsPaidForWithTime() {
+    void sentBytesCauseAProportionalWait() {
         rate.limit(1_000);
         assertThat(rate.waitMs()).isZero();
         rate.used(500);
@@ -45,7 +45,7 @@ class ByteRateTest {
     }
 
     @Test
-    void timeInWhichNothingWasSentIsNoCredit() {
+    void idleTimeEarnsNoCredit() {
         rate.limit(1_000);
         pass(60_000);
         rate.used(1_000);
@@ -53,7 +53,7 @@ class ByteRateTest {
     }
 
     @Test
-    void anotherRateHoldsFromNowOn() {
+    void aNewRateAppliesImmediately() {
         rate.limit(1);
         rate.used(1_000_000);
         rate.limit(1_000);

@@ -13,27 +13,27 @@ class DeposedLeaderRuleTest {
     private final DeposedLeaderRule rule = new DeposedLeaderRule(2_000, 1_000);
 
     @Test
-    void whoHearsNeitherControllersNorFollowersIsLikelyDeposed() {
+    void aLeaderWithoutContactToControllersOrFollowersIsLikelyDeposed() {
         assertThat(isLikely(2_000, Map.of(2, 1_000L, 3, 5_000L), 1, 2, 3)).isTrue();
     }
 
     @Test
-    void aLeaderWhoseFollowersFetchGoesOnHoweverLongTheControllersAreDown() {
+    void aLeaderWhoseFollowersFetchContinuesHoweverLongTheControllersAreDown() {
         assertThat(isLikely(3_600_000, Map.of(2, 999L, 3, 5_000L), 1, 2, 3)).isFalse();
     }
 
     @Test
-    void aLeaderThatTheControllersLetServeGoesOnWithoutItsFollowers() {
+    void aLeaderThatTheControllersConfirmContinuesWithoutItsFollowers() {
         assertThat(isLikely(1_999, Map.of(2, 60_000L, 3, 60_000L), 1, 2, 3)).isFalse();
     }
 
     @Test
-    void whoIsAloneInTheIsrHasNobodyToBeReplacedBy() {
+    void theOnlyIsrMemberCannotBeDeposed() {
         assertThat(isLikely(3_600_000, Map.of(2, 3_600_000L), 1)).isFalse();
     }
 
     @Test
-    void aFollowerOutsideOfTheIsrSaysNothing() {
+    void aFollowerOutsideTheIsrIsIgnored() {
         assertThat(isLikely(2_000, Map.of(2, 1_000L, 3, 0L), 1, 2)).isTrue();
     }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class EpochComparisonTest {
 
     @Test
-    void whoNamesNoEpochIsTakenToKnowTheLeader() {
+    void aRequestWithoutAnEpochCountsAsCurrent() {
         assertThat(EpochComparison.of(4, -1)).isEqualTo(EpochComparison.CURRENT);
         assertThat(EpochComparison.of(4, 4)).isEqualTo(EpochComparison.CURRENT);
     }
@@ -19,7 +19,7 @@ class EpochComparisonTest {
     }
 
     @Test
-    void aBrokerThatServesNothingStandsUnderNoEpochAtAll() {
+    void aBrokerWithoutAnEpochIsNotServing() {
         assertThat(EpochComparison.of(-1, -1)).isEqualTo(EpochComparison.NOT_SERVING);
         assertThat(EpochComparison.of(-1, 0)).isEqualTo(EpochComparison.NOT_SERVING);
     }

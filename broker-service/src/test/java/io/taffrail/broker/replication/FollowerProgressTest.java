@@ -19,7 +19,7 @@ class FollowerProgressTest {
     }
 
     @Test
-    void aFollowerThatFallsEverFurtherBehindIsNot() {
+    void aFollowerThatKeepsFallingBehindIsOutOfSync() {
         var follower = new FollowerProgress(0);
 
         for (int fetch = 0; fetch <= 210; fetch++) {

@@ -24,14 +24,14 @@ class LeaderStateTest {
     private IntPredicate isActive = id -> true;
 
     @Test
-    void aLeaderAloneReplicatesWhatItsOwnDiskHas() {
+    void theHighWatermarkOfASoleReplicaIsItsDurableOffset() {
         var state = leader(ALONE, ALONE, 1);
         assertThat(state.onLocalDurable(10, nowMs)).isTrue();
         assertThat(state.highWatermark()).isEqualTo(10);
     }
 
     @Test
-    void theHighWatermarkIsTheLeastThatAnInSyncReplicaHas() {
+    void theHighWatermarkIsTheMinimumOverTheInSyncReplicas() {
         var state = leader(BOTH, BOTH, 1);
         assertThat(state.onLocalDurable(10, nowMs)).isFalse();
         assertThat(fetch(state, FOLLOWER, 4)).isTrue();
@@ -41,7 +41,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void whatTheLeadersOwnDiskLacksIsNotReplicatedThoughItsFollowersHaveIt() {
+    void recordsThatTheLeaderHasNotSyncedAreNotCommittedEvenIfItsFollowersHaveThem() {
         var state = leader(BOTH, BOTH, 1);
         state.onAppended(10, nowMs);
         assertThat(fetch(state, FOLLOWER, 10)).isFalse();
@@ -85,7 +85,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aReplicaThatIsFarBehindHoldsNothingBack() {
+    void aReplicaThatIsFarBehindDoesNotHoldBackTheHighWatermark() {
         var state = leader(BOTH, ALONE, 1);
         state.onAppended(10, nowMs);
         fetch(state, FOLLOWER, 3);
@@ -105,7 +105,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void nobodyWaitsForAReplicaThatWasTakenOutOfTheIsr() {
+    void theHighWatermarkDoesNotWaitForAReplicaRemovedFromTheIsr() {
         PartitionImage both = image(BOTH, BOTH);
         var state = leader(BOTH, BOTH, 1);
         state.onLocalDurable(10, nowMs);
@@ -135,7 +135,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void nobodyWaitsForAReplicaThatHadEverythingWhenItWasTakenOutOfTheIsr() {
+    void theHighWatermarkDoesNotWaitForAReplicaThatWasCaughtUpWhenItWasRemoved() {
         PartitionImage both = image(BOTH, BOTH);
         var state = leader(BOTH, BOTH, 1);
         state.onLocalDurable(10, nowMs);
@@ -149,7 +149,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void nobodyWaitsForAReplicaThatStillFetchesWhileItShutsDown() {
+    void theHighWatermarkDoesNotWaitForAReplicaThatFetchesWhileItShutsDown() {
         PartitionImage both = image(BOTH, BOTH);
         var state = leader(BOTH, BOTH, 1);
         state.onLocalDurable(10, nowMs);
@@ -166,7 +166,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aReplicaThatComesBackHoldsNothingUpBeforeItHasCaughtUp() {
+    void aReturningReplicaDelaysNothingBeforeItHasCaughtUp() {
         PartitionImage both = image(BOTH, BOTH);
         var state = leader(BOTH, BOTH, 1);
         state.onLocalDurable(10, nowMs);
@@ -184,7 +184,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void theHighWatermarkStandsStillWhileTooFewAreInSync() {
+    void theHighWatermarkDoesNotAdvanceBelowMinInsyncReplicas() {
         var state = leader(ALL, ALONE, 2);
         assertThat(state.hasEnoughInSync()).isFalse();
         assertThat(state.onLocalDurable(10, nowMs)).isFalse();
@@ -200,14 +200,14 @@ class LeaderStateTest {
     }
 
     @Test
-    void theHighWatermarkNeverGoesBack() {
+    void theHighWatermarkNeverDecreases() {
         var state = begin(image(ALONE, ALONE), 9, 7, 1);
         assertThat(state.onLocalDurable(5, nowMs)).isFalse();
         assertThat(state.highWatermark()).isEqualTo(7);
     }
 
     @Test
-    void aLeaderIsSettledWhenAllThatItBeganWithIsReplicatedAgain() {
+    void aLeaderIsSettledWhenTheHighWatermarkReachesItsEpochStart() {
         var state = begin(image(BOTH, BOTH), 9, 7, 1);
         state.onLocalDurable(9, nowMs);
         assertThat(state.isSettled()).isFalse();
@@ -246,7 +246,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFollowerThatHasEverythingStaysHoweverLongItHasNothingToFetch() {
+    void aCaughtUpFollowerStaysInSyncOnAnIdlePartition() {
         var state = leader(BOTH, BOTH, 1);
         state.onLocalDurable(10, nowMs);
         fetch(state, FOLLOWER, 10);
@@ -257,7 +257,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFollowerOfABusyLeaderStaysWhenItHasWhatThereWasAtItsLastFetch() {
+    void aFollowerOfABusyLeaderStaysInSyncIfItReachesTheEndOffsetOfItsPreviousFetch() {
         var state = leader(BOTH, BOTH, 1);
         for (long end = 10; end <= 100; end += 10) {
             state.onAppended(end, nowMs);
@@ -268,7 +268,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFollowerThatHasWhatIsReplicatedIsProposedToJoinWithTheEpochItWasHeardFrom() {
+    void aFollowerAtTheHighWatermarkIsProposedToJoinWithItsNodeEpoch() {
         var state = leader(BOTH, ALONE, 1);
         state.onLocalDurable(10, nowMs);
         fetch(state, FOLLOWER, 9);
@@ -281,7 +281,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFollowerThatFellOutOfStepIsNotProposedAgainForWhatItHadBefore() {
+    void aFollowerThatFellOutOfSyncIsNotProposedAgainForItsOldPosition() {
         var state = leader(BOTH, BOTH, 2);
         fetch(state, FOLLOWER, 0);
         state.onAppended(10, nowMs);
@@ -295,7 +295,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFollowerThatTheControllerDoesNotLetServeIsNotProposed() {
+    void anInactiveFollowerIsNotProposed() {
         var state = leader(BOTH, ALONE, 1);
         fetch(state, FOLLOWER, 0);
         isActive = id -> false;
@@ -303,7 +303,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFollowerMustReachTheLeadersOwnBeginningBeforeItJoins() {
+    void aFollowerMustReachTheLeadersEpochStartBeforeItJoins() {
         var state = begin(image(BOTH, ALONE), 9, 5, 2);
         fetch(state, FOLLOWER, 7);
         assertThat(propose(state)).isNull();
@@ -312,7 +312,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void whoIsProposedCountsAsInSyncUntilTheControllerHasSpoken() {
+    void aReplicaProposedToJoinCountsAsInSyncUntilTheControllerResponds() {
         var state = leader(BOTH, ALONE, 1);
         fetch(state, FOLLOWER, 0);
         Proposal proposal = propose(state);
@@ -325,7 +325,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void whoIsProposedToLeaveCountsAsInSyncUntilTheControllerHasSpoken() {
+    void aReplicaProposedToLeaveCountsAsInSyncUntilTheControllerResponds() {
         var state = leader(BOTH, BOTH, 1);
         state.onAppended(10, nowMs);
         nowMs += 2 * LAG_MAX_MS;
@@ -335,7 +335,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void afterARefusalTheNextProposalWaitsALittle() {
+    void afterARejectionTheNextProposalIsDelayed() {
         var state = leader(BOTH, ALONE, 1);
         fetch(state, FOLLOWER, 0);
         state.onProposalRefused(propose(state), nowMs, 100);
@@ -345,7 +345,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aRefusalOfAnOlderProposalDoesNotTouchTheOneThatIsAsked() {
+    void aRejectionOfAnOlderProposalDoesNotAffectThePendingOne() {
         var state = leader(ALL, ALONE, 1);
         fetch(state, FOLLOWER, 0);
         Proposal older = propose(state);
@@ -371,7 +371,7 @@ class LeaderStateTest {
     }
 
     @Test
-    void aFetchOfABrokerThatIsNoReplicaIsNotCounted() {
+    void aFetchOfABrokerThatIsNotAReplicaIsNotCounted() {
         var state = leader(BOTH, ALONE, 1);
         assertThat(state.onFollowerFetch(9, NODE_EPOCH, 10, 0, nowMs)).isFalse();
         assertThat(propose(state)).isNull();

@@ -21,7 +21,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Broker 1 leads, 2 is in sync, and 3 is a copy that is being made; the topic names all of them.
+ * Broker 1 is the leader, 2 is in sync, and 3 is a new replica that is catching up. The topic lists
+ * all of them as throttled.
  */
 class ReplicationThrottleTest {
 
@@ -40,34 +41,34 @@ class ReplicationThrottleTest {
     }
 
     @Test
-    void aCopyThatIsBehindCountsOnBothSides() {
+    void aLaggingNewReplicaIsThrottledOnBothSides() {
         limit();
         assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isTrue();
         assertThat(throttle(COPY).countsAsFollower(TOPIC, 0, 5, 6)).isTrue();
     }
 
     @Test
-    void aReplicaInSyncNeverCounts() {
+    void anInSyncReplicaIsNeverThrottled() {
         limit();
         assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, IN_SYNC, 5, 6)).isFalse();
         assertThat(throttle(IN_SYNC).countsAsFollower(TOPIC, 0, 5, 6)).isFalse();
     }
 
     @Test
-    void aCopyThatTheHighWatermarkWaitsForIsNotHeldBack() {
+    void aReplicaThatTheHighWatermarkWaitsForIsNotThrottled() {
         limit();
         assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 6, 6)).isFalse();
         assertThat(throttle(COPY).countsAsFollower(TOPIC, 0, 6, 6)).isFalse();
     }
 
     @Test
-    void withoutARateNothingCounts() {
+    void withoutARateNothingIsThrottled() {
         assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();
         assertThat(throttle(COPY).countsAsFollower(TOPIC, 0, 5, 6)).isFalse();
     }
 
     @Test
-    void aLeaderThatTheTopicDoesNotNameHoldsNothingBack() {
+    void aLeaderThatTheTopicDoesNotListThrottlesNothing() {
         limit();
         set(ConfigResource.topic("orders"), TopicConfigs.LEADER_THROTTLED_REPLICAS, "0:2,1:1");
         assertThat(throttle(LEADER).countsAsLeader(TOPIC, 0, COPY, 5, 6)).isFalse();

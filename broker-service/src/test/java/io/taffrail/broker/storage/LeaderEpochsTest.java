@@ -44,7 +44,7 @@ class LeaderEpochsTest {
     }
 
     @Test
-    void anEpochThatWroteNothingIsAnsweredWithTheOneBefore() {
+    void anEpochWithoutRecordsResolvesToThePreviousOne() {
         assertThat(EPOCHS.endOffsetFor(2, END)).isEqualTo(new EpochEnd(1, 10));
     }
 
@@ -60,7 +60,7 @@ class LeaderEpochsTest {
     }
 
     @Test
-    void noEpochAtAllIsNotKnown() {
+    void theUndefinedEpochIsNotKnown() {
         assertThat(EPOCHS.endOffsetFor(-1, END)).isEqualTo(new EpochEnd(-1, -1));
     }
 
@@ -71,20 +71,20 @@ class LeaderEpochsTest {
     }
 
     @Test
-    void anEpochThatStartsEarlierReplacesWhatItContradicts() {
+    void anEpochThatStartsEarlierReplacesConflictingEntries() {
         assertThat(EPOCHS.with(5, 10).toLines()).containsExactly("1 0", "5 10");
         assertThat(EPOCHS.with(2, 30).toLines()).containsExactly("1 0", "2 30");
     }
 
     @Test
-    void cuttingTheLogForgetsTheEpochsThatStartAtOrAfterTheCut() {
+    void truncationRemovesTheEpochsThatStartAtOrAfterItsOffset() {
         assertThat(EPOCHS.truncatedTo(26)).isSameAs(EPOCHS);
         assertThat(EPOCHS.truncatedTo(25).toLines()).containsExactly("1 0", "3 10");
         assertThat(EPOCHS.truncatedTo(0).size()).isZero();
     }
 
     @Test
-    void aLaterStartForgetsTheEpochsBeforeIt() {
+    void aLaterStartOffsetRemovesTheEpochsBeforeIt() {
         assertThat(EPOCHS.startingAt(0)).isSameAs(EPOCHS);
         assertThat(EPOCHS.startingAt(9).toLines()).containsExactly("1 9", "3 10", "4 25");
         assertThat(EPOCHS.startingAt(10).toLines()).containsExactly("3 10", "4 25");
@@ -92,12 +92,12 @@ class LeaderEpochsTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBack() throws IOException {
+    void theCheckpointRoundTrips() throws IOException {
         assertThat(LeaderEpochs.fromLines(EPOCHS.toLines()).toLines()).isEqualTo(EPOCHS.toLines());
     }
 
     @Test
-    void aLineThatIsNotTwoNumbersIsNamed() {
+    void aLineThatIsNotTwoNumbersIsReported() {
         for (String line : List.of("x 1", "1", "1 y", "")) {
             assertThatThrownBy(() -> LeaderEpochs.fromLines(List.of(line)))
                     .isInstanceOf(IOException.class)

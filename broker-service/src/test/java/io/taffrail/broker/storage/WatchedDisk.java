@@ -11,10 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The machine's own disk, with an account of the handles that are open and of what was changed; it
- * can be full.
- */
+/** The real disk, which tracks open handles and changes, and can simulate being full. */
 public final class WatchedDisk implements Disk {
 
     private final Disk disk = Disk.real();
@@ -23,12 +20,12 @@ public final class WatchedDisk implements Disk {
     private boolean rejectsDirectorySyncs;
     private long appendsLeft = Long.MAX_VALUE;
 
-    /** The names of the files that have a handle open, sorted; a name twice has two. */
+    /** The sorted names of the open files, once per handle. */
     public List<String> openFiles() {
         return open.stream().map(file -> nameOf(file.path())).sorted().toList();
     }
 
-    /** What was written, synced, created, renamed or removed since {@link #forgetChanges}. */
+    /** The files written, synced, created, renamed or removed since {@link #forgetChanges}. */
     public List<String> changes() {
         return changes;
     }
@@ -37,7 +34,7 @@ public final class WatchedDisk implements Disk {
         changes.clear();
     }
 
-    /** From now on nothing can be appended to a file. */
+    /** Makes all later appends fail. */
     public void fillUp() {
         fillUpAfter(0);
     }

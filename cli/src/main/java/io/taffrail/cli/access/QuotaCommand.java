@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "quota", description = "List, set and delete client quotas.")
 public final class QuotaCommand {
 
-    /** Whom a quota applies to. */
+    /** The user, client id or address that a quota applies to. */
     static final class Entity {
         @Option(names = "--user", paramLabel = "NAME", description = "A user name, or '<default>'.")
         private @Nullable String user;

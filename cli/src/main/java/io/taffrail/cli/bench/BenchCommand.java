@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code taffrail bench}: measures throughput and latency for some seconds. */
+/** {@code taffrail bench}: measures throughput and latency for a few seconds. */
 @Command(
         name = "bench",
         description =
@@ -103,7 +103,7 @@ public final class BenchCommand implements Callable<Integer> {
             }
             var created = admin.createTopics(List.of(wanted));
             created.all().get();
-            // Also on Ctrl-C, or the topic would stay.
+            // Delete the topic on Ctrl-C too.
             var onInterruption = new Thread(() -> delete(topic), "cleanup");
             Runtime.getRuntime().addShutdownHook(onInterruption);
             try {
@@ -117,7 +117,9 @@ public final class BenchCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Whether this thread has to clean up, or the shutdown of the process has begun to do so. */
+    /**
+     * Removes the hook. Returns false if the shutdown has begun, in which case the hook cleans up.
+     */
     private static boolean isOurs(Thread onInterruption) {
         try {
             return Runtime.getRuntime().removeShutdownHook(onInterruption);

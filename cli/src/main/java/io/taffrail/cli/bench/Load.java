@@ -33,7 +33,7 @@ final class Load {
     private final byte[] value;
 
     /**
-     * @param sizeBytes of each value, which is random and so cannot be compressed
+     * @param sizeBytes the size of each value, which is random and therefore incompressible
      */
     Load(Properties connection, String topic, int partitions, int sizeBytes) {
         this.connection = connection;
@@ -44,8 +44,7 @@ final class Load {
     }
 
     /**
-     * The records of a phase and their time.
-     *
+     * The record count and duration of a phase.
      * @param ns from the first record to the last acknowledgement, or to the last record read
      */
     record Rate(long records, long bytes, long ns) {
@@ -95,7 +94,7 @@ final class Load {
         }
     }
 
-    /** Reads what is there, from the first record to the last. */
+    /** Reads the topic from the first record to the last. */
     Rate consume(long records) {
         try (var consumer = consumer()) {
             Set<TopicPartition> all = new HashSet<>();
@@ -118,15 +117,14 @@ final class Load {
     }
 
     /**
-     * Sends one record at a time to partition 0, and reads each there before the next.
-     *
-     * @return to its acknowledgement, and to the consumer that waits for it
+     * Sends one record at a time to partition 0, and consumes each before sending the next.
+     * @return the latencies to the acknowledgement and to the waiting consumer
      */
     Latencies oneByOne(String acks, long nsMax) throws ExecutionException, InterruptedException {
         var acknowledged = new Quantiles();
         var received = new Quantiles();
         var partition = new TopicPartition(topic, 0);
-        // The client must not wait for further records, since that time would be measured too.
+        // No linger, because it would be included in the measurement.
         try (var producer = producer(acks, 0);
                 var consumer = consumer()) {
             consumer.assign(Set.of(partition));
@@ -139,7 +137,7 @@ final class Load {
                 var sending = producer.send(new ProducerRecord<>(topic, 0, null, value));
                 sending.get();
                 acknowledged.add(System.nanoTime() - sentNs);
-                // Only one record is in flight, so the next one that arrives is it.
+                // Only one record is in flight, so the next record to arrive is that one.
                 while (consumer.poll(POLL).isEmpty() && System.nanoTime() - sentNs < DRAIN_NS_MAX) {
                     Thread.onSpinWait();
                 }

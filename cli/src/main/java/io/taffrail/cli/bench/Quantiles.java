@@ -2,7 +2,7 @@ package io.taffrail.cli.bench;
 
 import java.util.Arrays;
 
-/** Keeps all times, so that a quantile is exact. */
+/** Keeps all samples, so that quantiles are exact. */
 final class Quantiles {
 
     private static final int MAX = 1_000_000;
@@ -26,8 +26,9 @@ final class Quantiles {
     }
 
     /**
-     * @param q such as 0.99: the smallest time that this share of all times does not exceed
-     * @return in milliseconds; 0 when there is none
+     * @param q the quantile, such as 0.99
+     * @return the smallest sample that this fraction of all samples does not exceed, in
+     * milliseconds; 0 if there are none
      */
     double ms(double q) {
         if (size == 0) {

@@ -1,4 +1,4 @@
-/** {@code taffrail bench}: a quick measurement of the cluster that one is connected to. */
+/** {@code taffrail bench}: a quick benchmark of the target cluster. */
 @NullMarked
 package io.taffrail.cli.bench;
 

@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code taffrail cluster up|status|kill|stop|start|pause|resume|restart|down}, for a cluster on
- * this machine; {@code info|health|events} ask any cluster.
+ * {@code taffrail cluster up|status|kill|stop|start|pause|resume|restart|down} manage a cluster on
+ * this machine; {@code info|health|events} query any cluster.
  */
 @Command(
         name = "cluster",
@@ -49,7 +49,7 @@ public final class ClusterCommand {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    /** The folder of the cluster; mixed into every subcommand. */
+    /** The option for the cluster's directory, mixed into every subcommand. */
     static final class In {
         @Option(
                 names = "--data",

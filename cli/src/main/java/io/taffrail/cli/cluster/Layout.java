@@ -10,13 +10,12 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * The nodes of a cluster and their ports. The layout is fixed at the first start of the cluster,
- * and stored beside its data.
- *
- * @param kafkaPort the first broker's; each further one is two higher, and behind them come those
- *     of the gateways, which Kafka's clients find by themselves
- * @param httpPort the first gateway's; each further one is one higher
- * @param portBase where the ports begin that only nodes use among themselves
+ * The nodes of a cluster and their ports. The layout is fixed when the cluster first starts, and
+ * stored next to its data.
+ * @param kafkaPort the first broker's port; each additional broker, and then each gateway, adds 2.
+ * Kafka clients discover the gateways' ports themselves
+ * @param httpPort the first gateway's HTTP port; each additional gateway adds 1
+ * @param portBase the start of the port range for internal listeners
  */
 record Layout(
         int controllers, int brokers, int gateways, int kafkaPort, int httpPort, int portBase) {
@@ -25,7 +24,7 @@ record Layout(
     private static final int FIRST_GATEWAY_ID = 1000;
     private static final int KIND = 20;
 
-    /** The kinds of nodes, and the launcher's words for them. */
+    /** The node roles, which are also the launcher's subcommands. */
     enum Role {
         CONTROLLER,
         BROKER,
@@ -38,9 +37,8 @@ record Layout(
 
     /**
      * One node.
-     *
-     * @param address where clients find it
-     * @param managementPort its HTTP port, where it tells whether it is ready
+     * @param address the address for clients
+     * @param managementPort the HTTP port that reports its readiness
      */
     record Node(
             String name,
@@ -51,9 +49,8 @@ record Layout(
             Map<String, String> settings) {}
 
     /**
-     * In the order in which they depend on each other.
-     *
-     * @throws CommandFailure when two nodes would have the same port
+     * Returns the nodes in dependency order.
+     * @throws CommandFailure if two nodes would have the same port
      */
     List<Node> nodes(Path directory) {
         List<Node> nodes = new ArrayList<>();
@@ -87,8 +84,8 @@ record Layout(
     }
 
     /**
-     * Options of the JVM for each node. Where there are more nodes than processors, all start at
-     * once, and the JVM's second compiler would take half of their time.
+     * The JVM options of each node. All nodes start at once, so with more nodes than CPUs, C2 would
+     * use half of their CPU time.
      */
     String javaOptions(int processors) {
         return controllers + brokers + gateways > processors ? "-XX:TieredStopAtLevel=1" : "";

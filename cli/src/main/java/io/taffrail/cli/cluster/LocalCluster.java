@@ -90,7 +90,7 @@ final class LocalCluster {
                                         + "."));
     }
 
-    /** Starts all nodes that do not run at the same time, and waits until they are ready. */
+    /** Starts all stopped nodes concurrently, and waits until they are ready. */
     void start(List<NodeProcess> wanted, Consumer<String> tell)
             throws IOException, InterruptedException {
         List<NodeProcess> missing =
@@ -177,9 +177,9 @@ final class LocalCluster {
     }
 
     /**
-     * Restarts every node, one after the other: the next one goes when the one before serves again
-     * and every partition has all its replicas in sync. Controllers come last, and the active one
-     * of them at the very end, so that it can elect leaders while the others restart.
+     * Restarts the nodes one at a time. Each restart waits until the previous node is ready and all
+     * replicas are in sync. Controllers come last, and the active one at the very end, so that it
+     * can elect leaders while the others restart.
      */
     void restart(Consumer<String> tell) throws IOException, InterruptedException {
         Optional<NodeProcess> active = activeController();
@@ -216,7 +216,10 @@ final class LocalCluster {
                 () -> "Some partitions are still under-replicated. See `taffrail cluster status`.");
     }
 
-    /** Stops all that run: gateways, brokers, controllers; those of one kind at the same time. */
+    /**
+     * Stops the gateways, then the brokers, then the controllers. Nodes of one role stop
+     * concurrently.
+     */
     void stop() throws IOException, InterruptedException {
         for (Role role : List.of(Role.GATEWAY, Role.BROKER, Role.CONTROLLER)) {
             List<NodeProcess> ofRole =

@@ -16,14 +16,14 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The process of one node. A signal goes to a process only when its command line names the node's
- * folder: a process id that was left behind may be another's by now.
+ * The process of one node. A process is signalled only if its command line contains the node's
+ * directory, because a stale process id may have been reused.
  */
 final class NodeProcess {
 
     private static final int STOP_WITHIN_S = 30;
 
-    /** The beginning of a service's last line when it knows why it could not start. */
+    /** The prefix of a service's last log line when it knows why it could not start. */
     private static final String CANNOT_START = "taffrail: cannot start: ";
 
     private static final int REASON_LINES_MAX = 2;
@@ -41,7 +41,7 @@ final class NodeProcess {
     private final String javaOptions;
 
     /**
-     * @param javaOptions for the node's JVM, unless the user has given some
+     * @param javaOptions the options of the node's JVM, unless the user has set any
      */
     NodeProcess(Layout.Node node, Path directory, String javaOptions) {
         this.node = node;
@@ -49,7 +49,6 @@ final class NodeProcess {
         this.folder = directory.resolve(node.name()).toAbsolutePath().normalize();
     }
 
-    /** What a process is doing. */
     enum State {
         RUNNING,
         PAUSED,
@@ -111,7 +110,7 @@ final class NodeProcess {
     }
 
     private boolean isOurs(ProcessHandle handle) {
-        // The command line is empty while a process starts another program, and after its exit.
+        // The command line is empty while a process executes another program, and after its exit.
         return ProcessStatus.of(handle.pid())
                 .filter(status ->
                         status.commandLine().isEmpty()
@@ -130,16 +129,15 @@ final class NodeProcess {
                 .orElse(State.STOPPED);
     }
 
-    /** Resident memory in MB, or 0 when it does not run. */
+    /** The resident memory in MB, or 0 if the node is not running. */
     long residentMb() {
         return status().map(status -> status.residentKb() / 1024).orElse(0L);
     }
 
     /**
-     * Sends it to the process and to what it started: a node that is held is held as a machine that
-     * freezes, with the one that watches it.
-     *
-     * @param name of the signal, such as KILL
+     * Signals the process and its descendants, so that a paused node freezes together with its
+     * watcher, as a whole machine would.
+     * @param name the signal, such as KILL
      */
     void signal(String name) throws IOException, InterruptedException {
         ProcessHandle handle =
@@ -160,13 +158,13 @@ final class NodeProcess {
         }
     }
 
-    /** Ends it in order and waits until it has gone; after a while by force. */
+    /** Stops the node gracefully and waits for its exit. Kills it after a timeout. */
     void stop() throws IOException, InterruptedException {
         beginToStop();
         awaitStopped();
     }
 
-    /** Sends SIGTERM, if it runs. */
+    /** Sends SIGTERM if the node is running. */
     void beginToStop() throws IOException, InterruptedException {
         State now = state();
         if (now == State.PAUSED) {
@@ -177,7 +175,7 @@ final class NodeProcess {
         }
     }
 
-    /** Waits until it has ended, and kills it after a while. */
+    /** Waits for the process to exit, and kills it after a timeout. */
     void awaitStopped() throws IOException, InterruptedException {
         Optional<ProcessHandle> handle = handle();
         if (handle.isEmpty()) {
@@ -196,7 +194,6 @@ final class NodeProcess {
         return health().filter(text -> text.contains("\"status\":\"UP\"")).isPresent();
     }
 
-    /** Whether it is the active controller. */
     boolean isActiveController() {
         return node.role() == Layout.Role.CONTROLLER
                 && health().filter(text -> text.contains("\"isLeader\":true")).isPresent();
@@ -206,7 +203,7 @@ final class NodeProcess {
         return get("/actuator/health");
     }
 
-    /** The body of an HTTP answer with status 200; otherwise empty. */
+    /** The body of an HTTP response with status 200, or empty. */
     Optional<String> get(String path) {
         URI uri = URI.create("http://127.0.0.1:" + node.managementPort() + path);
         try {

@@ -44,7 +44,10 @@ record ProcessStatus(char state, long residentKb, String commandLine) {
         }
     }
 
-    /** One read: several could return parts of different programs while the process starts one. */
+    /**
+     * Reads once, because several reads could return parts of different command lines while the
+     * process executes another program.
+     */
     private static String readCommandLine(Path directory) throws IOException {
         try (var in = Files.newInputStream(directory.resolve("cmdline"))) {
             byte[] bytes = new byte[COMMAND_LINE_BYTES_MAX];
@@ -72,7 +75,7 @@ record ProcessStatus(char state, long residentKb, String commandLine) {
             if (words.length < 3) {
                 return Optional.empty();
             }
-            // While a process starts another program, ps shows only its name, in brackets.
+            // While a process executes another program, ps shows only its name, in brackets.
             String line = words[2].matches("[(\\[].*") ? "" : words[2];
             return Optional.of(
                     new ProcessStatus(words[0].charAt(0), Long.parseLong(words[1]), line));

@@ -1,6 +1,6 @@
 /**
- * A cluster on one machine, each node a process of its own: for experiments and tests with nodes
- * that fail and return.
+ * A cluster on one machine with one process per node, for experiments and tests in which nodes fail
+ * and restart.
  */
 @NullMarked
 package io.taffrail.cli.cluster;

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The cluster that a command addresses, over Kafka's protocol and over HTTP. An option outranks a
- * variable, which outranks a default. The address with the higher rank selects the cluster, and the
- * other one is used only if it belongs to that cluster.
+ * The cluster that a command addresses, over Kafka's protocol and over HTTP. An option takes
+ * precedence over an environment variable, and a variable over the default. The address with the
+ * higher precedence selects the cluster, and the other one is used only if it belongs to that
+ * cluster.
  */
 public final class Cluster {
 
@@ -97,12 +98,12 @@ public final class Cluster {
         return (SignIn.present().isEncrypted() ? "https://" : "http://") + host + ":8080";
     }
 
-    /** Whether the user has named a cluster in any way. */
+    /** Whether the user has specified a cluster in any way. */
     public boolean isNamed() {
         return kafka().rank() != Rank.DEFAULT || http().rank() != Rank.DEFAULT;
     }
 
-    /** Whether the user has named a gateway of this cluster, which must then be usable. */
+    /** Whether the user has specified a gateway of this cluster, which must then be usable. */
     public boolean isGatewayNamed() {
         return http().rank() != Rank.DEFAULT && http().rank().compareTo(kafka().rank()) >= 0;
     }
@@ -120,7 +121,8 @@ public final class Cluster {
     }
 
     /**
-     * Prefers the configured address, which may be of a listener that the gateway does not list.
+     * Prefers the configured address, which may belong to a listener that the gateway does not
+     * list.
      */
     private String brokersOf(GatewayClient gateway) {
         String gatewayId = gateway.clusterId();
@@ -181,9 +183,8 @@ public final class Cluster {
     }
 
     /**
-     * A gateway that has the same cluster id as the brokers.
-     *
-     * @throws CommandFailure if the user has named one that fails or belongs to another cluster
+     * Finds a gateway that has the same cluster id as the brokers.
+     * @throws CommandFailure if the user has specified one that fails or belongs to another cluster
      */
     public synchronized Optional<GatewayClient> findGateway() {
         if (!isGatewaySought) {
@@ -214,7 +215,7 @@ public final class Cluster {
                         .replaceFirst("^\\w+://", "")
                         .replaceFirst(":\\d+$", "");
         boolean isLoopback = List.of("localhost", "127.0.0.1", "[::1]").contains(host);
-        // HTTP would send the password in clear text to a port that the user has not named.
+        // HTTP would send the password in clear text to a port that the user has not specified.
         boolean isSafe = isLoopback || !SignIn.present().hasPasswordInPlainText();
         return Stream.concat(
                 http().rank() == Rank.DEFAULT ? Stream.empty() : Stream.of(http().text()),

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Server-sent events of a gateway, one after the other. */
+/** Reads the server-sent events of a gateway one at a time. */
 public final class EventLines implements AutoCloseable {
 
     private final Stream<String> lines;
@@ -12,7 +12,7 @@ public final class EventLines implements AutoCloseable {
 
     /**
      * @param type such as {@code record}
-     * @param id the position to go on from, or an empty text
+     * @param id the position to resume from, or empty
      * @param data JSON
      */
     public record Event(String type, String id, String data) {}
@@ -22,7 +22,7 @@ public final class EventLines implements AutoCloseable {
         this.next = lines.iterator();
     }
 
-    /** The next event, or null at the end of the answer. */
+    /** The next event, or null at the end of the response. */
     public @Nullable Event next() {
         String type = "";
         String id = "";

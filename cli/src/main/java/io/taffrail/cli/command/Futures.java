@@ -33,9 +33,8 @@ public final class Futures {
     }
 
     /**
-     * Reports every success, also after a failure, because the cluster applies each part
+     * Reports every success, even after a failure, because the cluster applies each part
      * separately.
-     *
      * @throws CommandFailure naming each part that failed
      */
     public static <K> void forEach(

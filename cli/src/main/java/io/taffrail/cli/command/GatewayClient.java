@@ -34,12 +34,12 @@ public final class GatewayClient {
     /** The registry waits for its log for up to 15 seconds. */
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** The code for a path that the gateway does not have; those of the registry are longer. */
+    /** The error code for an unknown path. The registry's own error codes have more digits. */
     private static final int PATH_UNKNOWN = 404;
 
     private static final String LOCAL = "/v3/clusters/local";
 
-    /** For a file with thousands of things to change. */
+    /** For a file with thousands of changes. */
     private static final Duration FILE_TIMEOUT = Duration.ofMinutes(5);
 
     private final Supplier<String> url;
@@ -59,7 +59,7 @@ public final class GatewayClient {
 
     /**
      * @param path from the root, such as {@code /ui/v1/overview}
-     * @throws CommandFailure when nothing answers there, or the answer is a refusal
+     * @throws CommandFailure if the gateway is unreachable or rejects the request
      */
     public JsonNode get(String path) throws InterruptedException {
         return send(request(path).GET().build());
@@ -79,15 +79,14 @@ public final class GatewayClient {
     }
 
     /**
-     * An answer that comes bit by bit, as server-sent events.
-     *
-     * @throws CommandFailure when nothing answers there, or the answer is a refusal
+     * Requests a stream of server-sent events.
+     * @throws CommandFailure if the gateway is unreachable or rejects the request
      */
     public EventLines events(String path) throws InterruptedException {
         HttpRequest request = request(path).setHeader("Accept", "text/event-stream").GET().build();
         HttpResponse<Stream<String>> response;
         try {
-            // The client stays open for as long as its answer is read.
+            // The client stays open while its response is read.
             response =
                     client().version(HttpClient.Version.HTTP_1_1)
                             .build()
@@ -105,14 +104,14 @@ public final class GatewayClient {
 
     /**
      * @param body sent as JSON, or null for none
-     * @throws CommandFailure when nothing answers there, or the answer is a refusal
+     * @throws CommandFailure if the gateway is unreachable or rejects the request
      */
     public JsonNode send(String method, String path, @Nullable Object body)
             throws InterruptedException {
         return send(withBody(method, path, body));
     }
 
-    /** The same, and nothing when the schema registry does not have what is asked for. */
+    /** Sends a request, and returns empty if the schema registry does not have the resource. */
     public Optional<JsonNode> lookUp(String method, String path, @Nullable Object body)
             throws InterruptedException {
         HttpRequest request = withBody(method, path, body);
@@ -155,14 +154,13 @@ public final class GatewayClient {
                 .build();
     }
 
-    /** As a part of a path, or as a value in a query. */
+    /** Encodes a path segment or a query value. */
     public static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /**
-     * Sends a destructive request as a dry run or with a plan id, if the user has asked for that.
-     *
+     * Sends a destructive request, as a dry run or with a plan id if the options say so.
      * @param path below the cluster's path, unless it starts with a slash
      * @param body sent unchanged if it is a byte array, otherwise as JSON
      */
@@ -286,7 +284,7 @@ public final class GatewayClient {
                             .formatted(request.uri(), status));
         }
         JsonNode body = read(request, status, text);
-        // Version 3 of the API uses another member for the message.
+        // The v3 API uses a different field for the message.
         String reason = body.path("detail").asString(body.path("message").asString(""));
         return new CommandFailure(
                 reason.isEmpty() ? request.uri() + " returned status " + status + "." : reason);

@@ -12,9 +12,8 @@ import tools.jackson.core.util.Separators;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Text for people or JSON for programs; mixed into every command that prints. In JSON one thing is
- * one line: a list is as many objects, so that {@code jq}, {@code grep} and {@code head} work on
- * it.
+ * Selects text or JSON output, and is mixed into every command that prints. JSON output has one
+ * object per line, also for lists, so that {@code jq}, {@code grep} and {@code head} work on it.
  */
 public final class Output {
 
@@ -49,7 +48,7 @@ public final class Output {
         out.println(JSON.writeValueAsString(value));
     }
 
-    /** A document for a file that people read, edit and compare line by line, as jq writes it. */
+    /** Prints indented JSON, as jq does, for a file that is edited and compared line by line. */
     public static void file(PrintStream out, Object value) {
         out.println(JSON.writer().with(FOR_PEOPLE).writeValueAsString(value));
     }
@@ -58,7 +57,7 @@ public final class Output {
         values.forEach(value -> json(out, value));
     }
 
-    /** Rows in columns as wide as their widest word. */
+    /** Prints rows in columns that are as wide as their widest cell. */
     public static void table(PrintStream out, List<String> header, List<List<String>> rows) {
         int[] widths = new int[header.size()];
         for (int i = 0; i < widths.length; i++) {

@@ -71,7 +71,7 @@ public final class Planned {
         }
     }
 
-    /** The query that has a gateway do the same; empty without these options. */
+    /** The query string that passes these options to a gateway, or empty if neither is set. */
     String query() {
         return Stream.of(
                         isDryRun ? "dry_run=true" : "",

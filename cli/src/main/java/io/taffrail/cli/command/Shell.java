@@ -9,7 +9,7 @@ public final class Shell {
 
     private Shell() {}
 
-    /** One word for a POSIX shell. */
+    /** Quotes one word for a POSIX shell. */
     public static String quote(Object word) {
         String text = word.toString();
         return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";

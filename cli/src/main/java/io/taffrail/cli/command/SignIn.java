@@ -21,8 +21,9 @@ import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /**
- * How the commands sign in and encrypt: a file with the settings of a Kafka client, from which HTTP
- * takes the user and the certificates too. One process runs one command, so there is one.
+ * The authentication and TLS settings of the commands. They come from a Kafka client properties
+ * file, which also supplies the user and the certificates for HTTP. A process runs one command, so
+ * there is one instance.
  */
 public final class SignIn {
 
@@ -30,7 +31,7 @@ public final class SignIn {
 
     private static final String VARIABLE = "TAFFRAIL_CONFIG";
 
-    /** Where {@code taffrail secure} writes it, for the folder that a node has by default. */
+    /** The file that {@code taffrail secure} writes for the default data directory. */
     private static final Path USUAL = Path.of("data", "clients", "client.properties");
 
     private static final SignIn NONE = new SignIn(new Properties(), false);
@@ -45,12 +46,12 @@ public final class SignIn {
         this.settings = settings;
     }
 
-    /** The one of this process. */
+    /** The settings of this process. */
     public static SignIn present() {
         return present;
     }
 
-    /** Reads the file that the user names, or the usual one where there is one. */
+    /** Reads the file that the user has specified, or else the default file if it exists. */
     public static void read(Optional<Path> named) {
         String variable = System.getenv(VARIABLE);
         Optional<Path> file =
@@ -67,7 +68,7 @@ public final class SignIn {
                 "Specify the client configuration with %s or %s.".formatted(OPTION, VARIABLE);
         var settings = new Properties();
         settings.putAll(PropertiesText.values(file.toString(), TextFile.read(file, remedy)));
-        // Commands that use only HTTP would take an unknown protocol for plain text.
+        // Commands that use only HTTP would treat an unknown protocol as plain text.
         String protocol = settings.getProperty("security.protocol", "PLAINTEXT");
         if (!protocol.matches("(?i)(SASL_)?(PLAINTEXT|SSL)")) {
             throw new TextException(
@@ -81,7 +82,7 @@ public final class SignIn {
         return isFromOption;
     }
 
-    /** As Kafka's clients take them; empty without a file. */
+    /** A copy of the Kafka client settings, which is empty without a file. */
     public Properties settings() {
         var copy = new Properties();
         copy.putAll(settings);
@@ -92,17 +93,17 @@ public final class SignIn {
         return protocol().endsWith("SSL");
     }
 
-    /** Whether clients sign in at a listener that is not encrypted. */
+    /** Whether the client authenticates on an unencrypted listener. */
     public boolean hasPasswordInPlainText() {
         return protocol().equals("SASL_PLAINTEXT");
     }
 
-    /** Kafka's clients accept it in any case. */
+    /** Kafka's clients treat the protocol as case-insensitive. */
     private String protocol() {
         return settings.getProperty("security.protocol", "").toUpperCase(Locale.ROOT);
     }
 
-    /** Adds what the file says of certificates. */
+    /** Applies the file's trust store and client certificate to an HTTP client. */
     public void prepare(HttpClient.Builder client) {
         boolean hasOwnTrust =
                 settings.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
@@ -119,7 +120,7 @@ public final class SignIn {
                         || settings.containsKey(SslConfigs.SSL_KEYSTORE_KEY_CONFIG));
     }
 
-    /** What HTTP sends of the user (RFC 7617), or nothing. */
+    /** The HTTP Basic authorization header (RFC 7617), or empty without a user. */
     public Optional<String> authorization() {
         return user().map(user ->
                 "Basic "
@@ -129,7 +130,7 @@ public final class SignIn {
                                                 .getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The name to sign in with, if the file has one. */
+    /** The user name, if the file has one. */
     public Optional<String> user() {
         return Optional.of(option("username")).filter(name -> !name.isEmpty());
     }
@@ -148,7 +149,7 @@ public final class SignIn {
                     .findFirst()
                     .orElse("");
         } catch (RuntimeException e) {
-            // Without the text, in which the password stands.
+            // The message omits the value, which contains the password.
             throw new CommandFailure(
                     "Cannot parse sasl.jaas.config. Use …ScramLoginModule required"
                             + " username=\"…\" password=\"…\";");

@@ -53,7 +53,8 @@ public final class StandardOutput {
     }
 
     /**
-     * Whether output was lost. A reader that closes its pipe, as {@code head} does, wants no more.
+     * Whether output was lost. A reader that closes its pipe, as {@code head} does, is not a
+     * failure.
      */
     public static boolean hasFailed() {
         return System.out.checkError() && !isPipe();

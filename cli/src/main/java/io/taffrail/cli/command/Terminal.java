@@ -3,14 +3,14 @@ package io.taffrail.cli.command;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 
-/** What the command prints to. */
+/** Detects whether output goes to a terminal. */
 public final class Terminal {
 
     private Terminal() {}
 
     /**
-     * Whether people read standard error. Standard output may go to a file at the same time, so
-     * Java's console does not know.
+     * Whether standard error is a terminal. Java's console cannot tell, because standard output may
+     * be redirected at the same time.
      */
     public static boolean isStandardError() {
         try {

@@ -26,21 +26,21 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The REST address of a worker of Kafka Connect; mixed into every command that asks one. */
+/** The client for a Kafka Connect worker's REST API, mixed into every command that uses one. */
 public final class ConnectClient {
 
     private static final String DEFAULT_URL = "http://localhost:8083";
     private static final String USER_VARIABLE = "TAFFRAIL_CONNECT_USER";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A worker waits up to 90 seconds for the others before it refuses a request. */
+    /** A worker waits up to 90 seconds for the other workers before it rejects a request. */
     private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
 
-    /** The answer while the workers of a cluster share their connectors out anew. */
+    /** The status that workers return while they rebalance their connectors. */
     private static final int CONFLICT = 409;
 
     private static final int TRIES_MAX = 40;
@@ -70,7 +70,10 @@ public final class ConnectClient {
         return Objects.requireNonNullElse(url, DEFAULT_URL).replaceFirst("/$", "");
     }
 
-    /** Uses the default worker only if it does not belong to another cluster than the named one. */
+    /**
+     * Uses the default worker only if it belongs to the cluster that the user has specified, if
+     * any.
+     */
     private void resolveUrl() throws InterruptedException {
         if (url != null && !url.isBlank()) {
             return;
@@ -90,13 +93,13 @@ public final class ConnectClient {
 
     /**
      * @param path from the root, such as {@code /connectors}
-     * @throws CommandFailure when nothing answers there, or the answer is a refusal
+     * @throws CommandFailure if the worker is unreachable or rejects the request
      */
     JsonNode get(String path) throws InterruptedException {
         return send("GET", path, null);
     }
 
-    /** The answer; empty where the worker has no such thing, or does not tell it. */
+    /** The response body, or empty if the resource does not exist or access is forbidden. */
     Optional<JsonNode> find(String path) throws InterruptedException {
         HttpRequest request = request("GET", path, null);
         HttpResponse<String> response = patiently(request);
@@ -107,7 +110,7 @@ public final class ConnectClient {
 
     /**
      * @param body sent as JSON, or null for none
-     * @throws CommandFailure when nothing answers there, or the answer is a refusal
+     * @throws CommandFailure if the worker is unreachable or rejects the request
      */
     JsonNode send(String method, String path, @Nullable Object body) throws InterruptedException {
         return answer(patiently(request(method, path, body)));
@@ -164,7 +167,7 @@ public final class ConnectClient {
     }
 
     private HttpResponse<String> patiently(HttpRequest request) throws InterruptedException {
-        // The latch is never counted down: each wait ends with its time or an interruption.
+        // The latch is never counted down: each wait ends with its timeout or an interrupt.
         var ended = new CountDownLatch(1);
         HttpResponse<String> response = exchange(request);
         for (int tries = 1; isSharingOut(response) && tries < TRIES_MAX; tries++) {

@@ -14,7 +14,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail connector …}: those that need more than a method have a class of their own. */
+/**
+ * {@code taffrail connector …}. Subcommands that need more than a method have their own classes.
+ */
 @Command(
         name = "connector",
         description = "List, create, describe, pause, restart and delete Kafka Connect connectors.",
@@ -55,7 +57,7 @@ public final class ConnectorCommand {
                         .map(ConnectorStatus::name)
                         .toList();
         if (!failed.isEmpty()) {
-            // Beside the list, which may go into a pipe.
+            // On standard error, because the list may go into a pipe.
             System.err.println(
                     "Run `taffrail connector describe "
                             + Shell.quote(failed.getFirst())
@@ -161,7 +163,7 @@ public final class ConnectorCommand {
     }
 
     /**
-     * @param path below that of the connector
+     * @param path relative to the connector's path
      */
     private record Change(String method, String path, String planned, String done) {}
 

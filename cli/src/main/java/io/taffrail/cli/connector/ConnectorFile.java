@@ -13,16 +13,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A connector as people keep it in a file: {@code {"name", "config"}} for Connect's REST API, the
+ * A connector definition from a file: {@code {"name", "config"}} as in Connect's REST API, the
  * settings alone, or the properties of a standalone worker.
- *
- * @param name null where the file has none
+ * @param name null if the file has none
  * @param initialState null for running
  */
 record ConnectorFile(
         @Nullable String name, Map<String, String> config, @Nullable String initialState) {
 
-    /** Comments may precede JSON, which must not then be taken for properties. */
+    /** Comments may precede JSON, and must not cause it to be parsed as properties. */
     private static final Pattern JSON_START = Pattern.compile("(?:\\s|\\h|(?:#|//).*+)*+[{\\[]");
 
     private static final JsonMapper JSON =

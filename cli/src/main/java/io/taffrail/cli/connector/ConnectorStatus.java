@@ -13,22 +13,20 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a worker says of a connector and its tasks.
- *
+ * The status of a connector and its tasks, as reported by a worker.
  * @param type source or sink
  */
 record ConnectorStatus(String name, String type, Part connector, List<Part> tasks) {
 
-    /** Kafka's word for what no worker has begun with. */
+    /** Kafka's state for a connector or task that no worker has started. */
     private static final String UNASSIGNED = "UNASSIGNED";
 
     /**
      * The connector itself, or one of its tasks.
-     *
      * @param name {@code connector} or {@code task 0}
      * @param state in lower case, such as running, paused, failed
      * @param worker the address of the worker that runs it
-     * @param trace why it has failed, as Java prints it; otherwise empty
+     * @param trace the stack trace of its failure, or empty
      */
     record Part(String name, String state, String worker, String trace) {
 
@@ -47,7 +45,7 @@ record ConnectorStatus(String name, String type, Part connector, List<Part> task
             return state.equals("failed");
         }
 
-        /** The messages of the failure and of its causes, without the places in the code. */
+        /** The messages of the failure and its causes, without stack frames. */
         List<String> reasons() {
             return trace.lines()
                     .filter(line -> !line.isBlank() && !FRAME.matcher(line).find())
@@ -57,7 +55,7 @@ record ConnectorStatus(String name, String type, Part connector, List<Part> task
     }
 
     /**
-     * @param status as {@code /connectors/NAME/status} has it
+     * @param status the response of {@code /connectors/NAME/status}
      */
     static ConnectorStatus of(String name, JsonNode status) {
         List<Part> tasks = new ArrayList<>();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** What the commands ask a worker about connectors. */
+/** The connector requests that the commands send to a worker. */
 final class Connectors {
 
     private static final String PASSWORD = "PASSWORD";
@@ -26,7 +26,7 @@ final class Connectors {
         this.connect = connect;
     }
 
-    /** By name. */
+    /** All connectors, sorted by name. */
     List<ConnectorStatus> all() throws InterruptedException {
         var found = new TreeMap<String, ConnectorStatus>();
         connect.get("/connectors?expand=status")
@@ -39,7 +39,7 @@ final class Connectors {
     }
 
     /**
-     * @throws CommandFailure when there is no such connector
+     * @throws CommandFailure if the connector does not exist
      */
     ConnectorStatus status(String name) throws InterruptedException {
         Optional<JsonNode> status = connect.find(path(name) + "/status");
@@ -49,11 +49,11 @@ final class Connectors {
                             + name
                             + " does not exist. List the connectors with `taffrail connector list`.");
         }
-        // A new one has no status before a worker has begun with it.
+        // A new connector has no status until a worker has started it.
         return ConnectorStatus.of(name, status.orElseGet(MissingNode::getInstance));
     }
 
-    /** Its settings by name, or null when there is no such connector. */
+    /** The connector's settings, or null if it does not exist. */
     @Nullable Map<String, String> config(String name) throws InterruptedException {
         Optional<JsonNode> found = connect.find(path(name) + "/config");
         if (found.isEmpty()) {
@@ -66,7 +66,7 @@ final class Connectors {
         return config;
     }
 
-    /** The topics that it has used; none where the worker does not keep them. */
+    /** The topics that the connector has used, or none if the worker does not track them. */
     List<String> topics(String name) throws InterruptedException {
         List<String> topics = new ArrayList<>();
         connect.find(path(name) + "/topics")
@@ -77,7 +77,7 @@ final class Connectors {
         return topics.stream().sorted().toList();
     }
 
-    /** What to hide of a connector's settings, by what its class declares. */
+    /** The settings to mask, according to the definition of the connector's class. */
     ConnectorSecrets hidden(Map<String, String> config) throws InterruptedException {
         Set<String> passwords = new HashSet<>();
         String type = config.get("connector.class");
@@ -95,9 +95,8 @@ final class Connectors {
     }
 
     /**
-     * What a worker says of settings before they are used.
-     *
-     * @param errors by setting, in the order in which the connector declares them
+     * A worker's validation result for a configuration.
+     * @param errors by setting
      */
     record Review(Map<String, List<String>> errors, ConnectorSecrets hidden) {}
 
@@ -127,12 +126,12 @@ final class Connectors {
         return new Review(errors, secrets);
     }
 
-    /** Creates it, or gives the one that exists these settings in place of its own. */
+    /** Creates the connector, or replaces the configuration of an existing one. */
     void save(String name, Map<String, String> config) throws InterruptedException {
         connect.send("PUT", path(name) + "/config", config);
     }
 
-    /** Creates it in a state other than running. */
+    /** Creates the connector in a state other than running. */
     void create(String name, Map<String, String> config, String state) throws InterruptedException {
         connect.send(
                 "POST",

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code taffrail connector create}: also changes a connector, since a file may be applied often.
+ * {@code taffrail connector create}. It also updates a connector, so that a file can be applied
+ * repeatedly.
  */
 @Command(
         name = "create",
@@ -60,8 +61,8 @@ final class CreateCommand implements Callable<Integer> {
     @Mixin private Planned planned = new Planned();
 
     /**
-     * @param before null for a setting that is new
-     * @param after null for one that goes
+     * @param before null for an added setting
+     * @param after null for a removed setting
      */
     private record Change(String setting, @Nullable String before, @Nullable String after) {}
 

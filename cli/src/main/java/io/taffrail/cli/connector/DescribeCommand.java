@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail connector describe}: its tasks, why they have failed, and its settings. */
+/** {@code taffrail connector describe}: a connector's tasks, failures and settings. */
 @Command(
         name = "describe",
         description =

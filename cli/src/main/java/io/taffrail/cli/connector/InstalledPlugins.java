@@ -11,16 +11,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The plugins that a worker has found in its folders. */
+/** The plugins that are installed on a worker. */
 record InstalledPlugins(List<Plugin> plugins) {
 
     private static final String SUFFIX = "Connector";
 
-    /** How much two names must have in common to be mistaken for each other. */
+    /** The minimum similarity for a name to be suggested. */
     private static final double LIKENESS_MIN = 0.4;
 
     /**
-     * @param name the whole name of the class
+     * @param name the fully qualified class name
      * @param type such as source, sink, converter
      */
     record Plugin(String name, String type, String version) {
@@ -29,7 +29,7 @@ record InstalledPlugins(List<Plugin> plugins) {
             return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
         }
 
-        /** A worker also knows it without its package, and without the word Connector. */
+        /** A worker also accepts the simple class name, with or without the suffix Connector. */
         boolean isCalled(String given) {
             String simple = simpleName();
             return given.equals(name)
@@ -39,7 +39,7 @@ record InstalledPlugins(List<Plugin> plugins) {
     }
 
     /**
-     * @param hasAll also converters, transforms and the like
+     * @param hasAll whether to include converters, transforms and other plugin types
      */
     static InstalledPlugins of(ConnectClient connect, boolean hasAll) throws InterruptedException {
         List<Plugin> plugins = new ArrayList<>();
@@ -55,8 +55,8 @@ record InstalledPlugins(List<Plugin> plugins) {
     }
 
     /**
-     * @param given null where the settings name no class
-     * @throws CommandFailure when no connector is called so
+     * @param given null if the settings name no class
+     * @throws CommandFailure if no connector has that name
      */
     void require(@Nullable String given) {
         String remedy = "List the installed connectors with `taffrail connector plugins`.";
@@ -75,7 +75,7 @@ record InstalledPlugins(List<Plugin> plugins) {
         }
     }
 
-    /** From 0 to 1: the pairs of letters that both have. */
+    /** The Dice coefficient of the two names' letter pairs, from 0 to 1. */
     private static double likeness(Plugin plugin, String given) {
         Set<String> known = pairs(plugin.simpleName());
         Set<String> meant = pairs(given.substring(given.lastIndexOf('.') + 1));

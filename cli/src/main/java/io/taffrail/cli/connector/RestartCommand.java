@@ -13,7 +13,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail connector restart}: all of a connector, what has failed, or one task. */
+/**
+ * {@code taffrail connector restart}: restarts a whole connector, its failed parts, or one task.
+ */
 @Command(
         name = "restart",
         description = "Restart a connector and its tasks, only the failed ones, or a single task.",

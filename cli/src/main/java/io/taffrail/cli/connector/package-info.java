@@ -1,4 +1,4 @@
-/** Commands that ask a worker of Kafka Connect, of any cluster, by its REST API. */
+/** Commands that use the REST API of a Kafka Connect worker, which may belong to any cluster. */
 @NullMarked
 package io.taffrail.cli.connector;
 

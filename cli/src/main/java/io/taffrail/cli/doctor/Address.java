@@ -7,13 +7,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 
-/** A host and a port, as they were typed or as a node told them. */
+/** A host and a port, as entered by the user or advertised by a node. */
 record Address(String host, int port) {
 
     private static final int TIMEOUT_MS = 3_000;
 
     /**
-     * @throws CommandFailure when it is not written as HOST:PORT
+     * @throws CommandFailure if the text is not HOST:PORT
      */
     static Address parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -33,7 +33,7 @@ record Address(String host, int port) {
         return InetAddress.getByName(host);
     }
 
-    /** A connection on which nothing waits for longer than 3 s; the caller closes it. */
+    /** Opens a connection with connect and read timeouts of 3 s. The caller closes it. */
     Socket connect() throws IOException {
         var socket = new Socket();
         try {

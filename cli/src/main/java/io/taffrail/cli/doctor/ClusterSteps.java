@@ -23,7 +23,7 @@ final class ClusterSteps {
     private static final int NO_LEADER = -1;
     private static final int NAMED_MAX = 5;
 
-    /** Far more than the difference between clocks that are synchronized. */
+    /** Far more than the skew between synchronized clocks. */
     private static final long SKEW_MS_MAX = 5_000;
 
     private ClusterSteps() {}
@@ -129,7 +129,7 @@ final class ClusterSteps {
     }
 
     /**
-     * @param nowMs this machine's time, read before the gateway is asked
+     * @param nowMs this machine's time, read before the request to the gateway
      */
     static StepResult clock(GatewayClient gateway, long nowMs) throws InterruptedException {
         try {

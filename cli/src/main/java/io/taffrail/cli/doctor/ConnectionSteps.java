@@ -17,7 +17,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The steps from a name to a broker, and from there to the advertised addresses. */
+/** The steps from resolving a host name to reaching a broker and the advertised addresses. */
 final class ConnectionSteps {
 
     private static final String UP_REMEDY =
@@ -39,7 +39,7 @@ final class ConnectionSteps {
         return peer;
     }
 
-    /** The metadata of the cluster; null before the broker was asked. */
+    /** The cluster's metadata, or null until it has been fetched. */
     @Nullable MetadataResponse metadata() {
         return metadata;
     }
@@ -103,7 +103,8 @@ final class ConnectionSteps {
     }
 
     /**
-     * The HTTP port was given in place of the Kafka port; the gateway there knows the right one.
+     * The user gave the HTTP port instead of the Kafka port, so query that gateway for the correct
+     * one.
      */
     private static String kafkaBehind(Address http) throws InterruptedException {
         try {
@@ -123,12 +124,12 @@ final class ConnectionSteps {
         return "This is the HTTP port. The default Kafka port is 9092.";
     }
 
-    /** Whether the steps after this one need a client that encrypts or signs in. */
+    /** Whether the following steps need a client with TLS or authentication. */
     boolean needsSignIn() {
         return isEncrypted || SignIn.present().hasPasswordInPlainText();
     }
 
-    /** Signs in as every client does, and asks for the brokers. */
+    /** Authenticates as an ordinary client, and requests the list of brokers. */
     static StepResult signIn(Admin admin) throws InterruptedException {
         String who = SignIn.present().user().orElse("the client");
         try {
@@ -171,7 +172,7 @@ final class ConnectionSteps {
         }
     }
 
-    /** Every advertised address must work from this machine, and not only the first one. */
+    /** Checks that every advertised address is reachable from this machine. */
     List<StepResult> listeners() {
         MetadataResponse known = metadata;
         return known == null

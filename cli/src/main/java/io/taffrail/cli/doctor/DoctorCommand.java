@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code taffrail doctor}: step by step from the name to a record, with a remedy for each error.
+ * {@code taffrail doctor}: checks each step from name resolution to a test record, with a remedy
+ * for each error.
  */
 @Command(
         name = "doctor",
@@ -62,7 +63,7 @@ public final class DoctorCommand implements Callable<Integer> {
         return findings.stream().anyMatch(each -> each.outcome() == Outcome.WRONG) ? 1 : 0;
     }
 
-    /** A step runs only if the one before succeeded. */
+    /** A step runs only if the previous one succeeded. */
     private void examine(ConnectionSteps connection) throws InterruptedException {
         boolean isReached =
                 tell(connection.name()) && tell(connection.port()) && tell(connection.protocol());

@@ -24,8 +24,8 @@ import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * Finds out what listens at an address. Each request has a connection of its own, so that the
- * result names the request at which a broker hangs or closes the connection.
+ * Detects what listens at an address. Each request has its own connection, so that the result
+ * identifies the request at which a broker hangs or closes the connection.
  */
 final class ListenerProbe {
 
@@ -46,7 +46,7 @@ final class ListenerProbe {
         SOMETHING_ELSE
     }
 
-    /** The protocol at this address; afterwards {@link #ask} knows the versions. */
+    /** Detects the protocol, and records the API versions for {@link #ask}. */
     Speaks greet() throws IOException {
         try {
             var hello = new ApiVersionsRequest.Builder().build((short) 0);
@@ -67,14 +67,14 @@ final class ListenerProbe {
         return versions.containsKey(api.id);
     }
 
-    /** The newest version that this class can read. */
+    /** The newest version that both sides support. */
     short version(ApiKeys api) {
         short theirs = versions.getOrDefault(api.id, api.oldestVersion());
         return (short) Math.min(theirs, api.latestVersion());
     }
 
     /**
-     * @throws IOException when it does not answer in time, or not in Kafka's words
+     * @throws IOException if there is no valid Kafka response within the timeout
      */
     AbstractResponse ask(AbstractRequest.Builder<?> request, ApiKeys api) throws IOException {
         return exchange(request.build(version(api)));
@@ -113,7 +113,7 @@ final class ListenerProbe {
         }
     }
 
-    /** Whether it answers a TLS handshake, be it with a refusal. */
+    /** Whether the peer responds to a TLS handshake, even with an alert. */
     private boolean isTls() {
         try (Socket socket = address.connect();
                 SSLSocket secured =
@@ -131,7 +131,7 @@ final class ListenerProbe {
         }
     }
 
-    /** Accepts every certificate: after the handshake nothing is sent. */
+    /** Accepts every certificate, which is safe because nothing is sent after the handshake. */
     private static SSLContext trustingAnybody() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new TrustsAll()}, null);

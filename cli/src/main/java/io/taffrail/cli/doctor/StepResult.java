@@ -3,11 +3,10 @@ package io.taffrail.cli.doctor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one step of the doctor.
- *
+ * The result of one diagnostic step.
  * @param step what was checked
- * @param text the result in words
- * @param remedy what to do about it; null unless something is wrong
+ * @param text the description of the result
+ * @param remedy how to fix a failure, or null
  */
 record StepResult(String step, Outcome outcome, String text, @Nullable String remedy) {
 

@@ -1,6 +1,6 @@
 /**
- * {@code taffrail doctor} finds out why a client cannot connect. It sends single requests of
- * Kafka's protocol itself, since Kafka's client would only report a timeout.
+ * {@code taffrail doctor} diagnoses why a client cannot connect. It sends individual Kafka requests
+ * itself, because Kafka's client would report only a timeout.
  */
 @NullMarked
 package io.taffrail.cli.doctor;

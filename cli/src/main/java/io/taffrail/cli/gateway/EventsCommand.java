@@ -18,10 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/**
- * {@code taffrail cluster events}: the history of changes, with author and time; the oldest first,
- * as in a log.
- */
+/** {@code taffrail cluster events}: the history of changes with author and time, oldest first. */
 @Command(
         name = "events",
         description =
@@ -71,7 +68,7 @@ public final class EventsCommand implements Callable<Integer> {
             print(event);
             lastIndex = index(event);
         }
-        // The latch is never counted down: the wait ends with the time or an interruption.
+        // The latch is never counted down: the wait ends with its timeout or an interrupt.
         var ended = new CountDownLatch(1);
         while (follow
                 && !System.out.checkError()
@@ -84,7 +81,7 @@ public final class EventsCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** All later events, oldest first, however many there are. */
+    /** All events after the index, oldest first. */
     private List<JsonNode> after(long lastIndex) throws InterruptedException {
         List<JsonNode> events = new ArrayList<>();
         List<JsonNode> newer;

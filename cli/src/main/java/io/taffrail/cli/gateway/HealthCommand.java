@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail cluster health}: the state of the cluster in a sentence, and as an exit code. */
+/** {@code taffrail cluster health}: the cluster's state as a summary and an exit status. */
 @Command(
         name = "health",
         description = "Show the cluster's health. Exits with status 1 if there is a problem.",
@@ -73,7 +73,7 @@ public final class HealthCommand implements Callable<Integer> {
         return isWell ? 0 : 1;
     }
 
-    /** Null if the gateway is of an earlier release, or cannot determine it. */
+    /** Null if the gateway runs an earlier release, or cannot determine it. */
     private @Nullable JsonNode faultTolerance() throws InterruptedException {
         try {
             return gateway.get("/v3/clusters/local/fault-tolerance");

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail cluster info}: which cluster this is, and its nodes. */
+/** {@code taffrail cluster info}: the cluster's id and nodes. */
 @Command(
         name = "info",
         description = "Show the cluster id and all nodes.",
@@ -107,7 +107,7 @@ public final class InfoCommand implements Callable<Integer> {
         return isUp.isBoolean() ? (isUp.booleanValue() ? "up" : "down") : "unknown";
     }
 
-    /** Where it listens for Kafka's clients, or null when it does not. */
+    /** The node's Kafka address, or null if it has none. */
     static @Nullable String address(JsonNode node) {
         String host = node.path("host").asString("");
         return host.isEmpty() ? null : host + ":" + node.path("port").asInt(0);

@@ -85,9 +85,10 @@ final class ReplicaMoves {
     }
 
     /**
-     * @param mayStart given the progress of a rebalance, whether to start without waiting for it
-     * @param isDone given the progress
-     * @return whether it waited until the end
+     * @param mayStart given the progress of a running rebalance, whether to start without waiting
+     * for it
+     * @param isDone given the progress, whether the operation is complete
+     * @return whether it waited for completion
      */
     boolean run(
             String path,
@@ -128,7 +129,7 @@ final class ReplicaMoves {
         return true;
     }
 
-    /** A rebalance also ends when it is cancelled, and then leaves other replicas than planned. */
+    /** A cancelled rebalance also ends, but leaves replicas that differ from the plan. */
     private void requireApplied(JsonNode plan) throws InterruptedException {
         for (JsonNode broker : plan.path("brokers")) {
             String id = broker.path("broker_id").asString();
@@ -170,7 +171,10 @@ final class ReplicaMoves {
         return progress.path("is_in_progress").asBoolean(false);
     }
 
-    /** The gateway in use may be part of the node that leaves. */
+    /**
+     * Finds fallback gateways, because the current one may be part of the node that is
+     * decommissioned.
+     */
     private void findGateways(GatewayClient first) throws InterruptedException {
         gateways.add(first);
         String scheme = first.url().startsWith("https") ? "https:" : "http:";

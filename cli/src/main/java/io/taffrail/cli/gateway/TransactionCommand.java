@@ -120,7 +120,7 @@ public final class TransactionCommand {
         return value.isNull() || value.isMissingNode() ? "-" : value.asString();
     }
 
-    /** Such as 3m12s; a dash for one that is not open. */
+    /** The age, such as 3m12s, or a dash if the transaction is not open. */
     private static String age(JsonNode transaction) {
         JsonNode ageMs = transaction.path("age_ms");
         return ageMs.isNumber()

@@ -233,7 +233,7 @@ public final class WebhookCommand {
         return 0;
     }
 
-    /** As JSON only the first object, which contains the others. */
+    /** JSON output has only the first object, which contains the others. */
     private static void print(Output as, JsonNode... objects) {
         if (as.isJson()) {
             Output.json(System.out, objects[0]);

@@ -21,16 +21,19 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one label of a pod's node into a file: the chart's init container reads the zone, and so
- * the rack, of the node with it. The downward API gives a pod only its own labels. Separate from
- * the other commands, since it runs at the start of every pod and so uses only the JDK.
+ * Writes one label of a pod's Kubernetes node to a file. The chart's init container uses it to read
+ * the node's zone, which becomes the rack, because the downward API exposes only the pod's own
+ * labels. It is separate from the other commands and uses only the JDK, because it runs at every
+ * pod start.
  */
 public final class NodeLabel {
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** Labels are flat, and their values letters, digits, dashes, dots and underscores. */
+    /**
+     * Labels are flat, and their values contain only letters, digits, dashes, dots and underscores.
+     */
     private static final Pattern LABELS = Pattern.compile("\"labels\"\\s*:\\s*\\{([^}]*)}");
 
     private final HttpClient client;
@@ -44,9 +47,9 @@ public final class NodeLabel {
     }
 
     /**
-     * @return the label's value, or null when the node has none of that name
-     * @throws IOException when the API server does not answer, or refuses; the message says how to
-     *     allow it
+     * @return the label's value, or null if the node has no such label
+     * @throws IOException if the API server is unreachable or rejects the request; the message says
+     * which permission to grant
      */
     @Nullable String read(String node, String label) throws IOException, InterruptedException {
         HttpRequest request =
@@ -76,7 +79,7 @@ public final class NodeLabel {
         return value.find() ? value.group(1) : null;
     }
 
-    /** Trusts certificates of the cluster's own authority, and no others. */
+    /** Trusts only certificates of the cluster's own CA. */
     private static SSLContext trusting(Path authority)
             throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());

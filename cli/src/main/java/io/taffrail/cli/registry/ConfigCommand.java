@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code taffrail schema config}: what a new version must be able to do. */
+/** {@code taffrail schema config}: shows or sets the compatibility level. */
 @Command(
         name = "config",
         description = {

@@ -15,7 +15,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail schema delete}: says what it does, and does it. */
+/**
+ * {@code taffrail schema delete}: deletes a subject or a version, and reports the effect on
+ * records.
+ */
 @Command(
         name = "delete",
         description = {

@@ -81,7 +81,7 @@ final class DescribeCommand implements Callable<Integer> {
         return names.isEmpty() ? "-" : String.join(", ", names);
     }
 
-    /** Also a deleted one, where it is asked for or there is no other. */
+    /** Selects a deleted version only if it is requested or there is no other. */
     private JsonNode shown(List<JsonNode> versions) {
         JsonNode latest = null;
         for (JsonNode each : versions) {

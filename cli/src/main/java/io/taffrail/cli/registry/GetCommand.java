@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail schema get}: the text and nothing else, for a file or a pipe. */
+/** {@code taffrail schema get}: prints only the schema text, for a file or a pipe. */
 @Command(name = "get", description = "Print a schema, selected by subject or by schema id.")
 final class GetCommand implements Callable<Integer> {
 

@@ -13,7 +13,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A subject, and the schema that is meant for it; mixed into the commands that send one. */
+/** The subject and schema arguments, mixed into the commands that send a schema. */
 final class GivenSchema {
 
     @Parameters(
@@ -44,7 +44,7 @@ final class GivenSchema {
         return subject;
     }
 
-    /** As the registry takes it. */
+    /** Reads the schema as a registry request body. */
     Map<String, Object> read() throws IOException {
         String text = SchemaText.read(file);
         JsonNode request = requestIn(text);
@@ -67,8 +67,8 @@ final class GivenSchema {
     }
 
     /**
-     * A file that was made for curl has the schema as a text in a request. As a JSON Schema it
-     * would allow anything.
+     * Detects a file that holds a whole request body, as written for curl. Read as a JSON Schema,
+     * it would allow anything.
      */
     private static @Nullable JsonNode requestIn(String text) {
         try {

@@ -2,7 +2,9 @@ package io.taffrail.cli.registry;
 
 import picocli.CommandLine.Option;
 
-/** For commands whose {@code --version} is that of a schema, and not that of the program. */
+/**
+ * For commands whose {@code --version} selects a schema version instead of printing the program's.
+ */
 final class HelpOption {
 
     @Option(

@@ -8,7 +8,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Finds out what a schema is written in. */
+/** Detects the type of a schema. */
 final class Language {
 
     /** Types that JSON Schema does not have. */
@@ -28,8 +28,8 @@ final class Language {
     }
 
     /**
-     * By the end of the file's name; a file that ends otherwise, or with {@code .json}, may have an
-     * Avro schema as well, so its content decides.
+     * Uses the file extension. With {@code .json} or an unknown extension, the content decides,
+     * because such a file may also hold an Avro schema.
      */
     static SchemaType of(String file, String text) {
         String name = file.toLowerCase(Locale.ROOT);
@@ -47,7 +47,7 @@ final class Language {
         try {
             return isAvro(JsonMapper.shared().readTree(text)) ? SchemaType.AVRO : SchemaType.JSON;
         } catch (JacksonException e) {
-            // The registry says where it goes wrong.
+            // The registry reports the position of the syntax error.
             return text.contains("\"fields\"") ? SchemaType.AVRO : SchemaType.JSON;
         }
     }

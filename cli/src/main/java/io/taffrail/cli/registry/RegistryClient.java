@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What the commands ask the registry. */
+/** The schema registry requests that the commands send. */
 final class RegistryClient {
 
     private final GatewayClient gateway;
@@ -20,7 +20,7 @@ final class RegistryClient {
         this.gateway = gateway;
     }
 
-    /** Each with its latest version, type and compatibility. */
+    /** All subjects, each with its latest version, type and compatibility level. */
     List<JsonNode> subjects(boolean hasDeleted) throws InterruptedException {
         return list(gateway.get("/subjects?verbose=true&deleted=" + hasDeleted));
     }
@@ -32,9 +32,8 @@ final class RegistryClient {
     }
 
     /**
-     * All versions, also the deleted ones, the oldest first.
-     *
-     * @throws CommandFailure when there is none
+     * All versions, including deleted ones, oldest first.
+     * @throws CommandFailure if there are none
      */
     List<JsonNode> versions(String subject) throws InterruptedException {
         String path = "/schemas?deleted=true&subjectPrefix=" + GatewayClient.encoded(subject);
@@ -106,7 +105,7 @@ final class RegistryClient {
         return users;
     }
 
-    /** The version of the subject that says the same, if there is one. */
+    /** The subject's version with an equivalent schema, if there is one. */
     Optional<JsonNode> known(String subject, Map<String, Object> schema)
             throws InterruptedException {
         return gateway.lookUp("POST", subjectPath(subject), schema);
@@ -116,7 +115,7 @@ final class RegistryClient {
         return gateway.send("POST", subjectPath(subject) + "/versions", schema);
     }
 
-    /** What speaks against the schema by the subject's level, as the registry says it. */
+    /** The registry's messages on why the schema violates the subject's compatibility level. */
     List<String> objections(String subject, Map<String, Object> schema)
             throws InterruptedException {
         String path = "/compatibility" + subjectPath(subject) + "/versions?verbose=true";
@@ -132,9 +131,8 @@ final class RegistryClient {
     }
 
     /**
-     * The level that is in force.
-     *
-     * @param subject null for that of the registry
+     * The effective compatibility level.
+     * @param subject null for the registry's default
      */
     String level(@Nullable String subject) throws InterruptedException {
         String path = subject == null ? "/config" : configPath(subject) + "?defaultToGlobal=true";
@@ -180,7 +178,7 @@ final class RegistryClient {
         return "/subjects/" + GatewayClient.encoded(subject);
     }
 
-    /** As the registry's API leaves it out for Avro. */
+    /** The schema type, which the registry's API omits for Avro. */
     static String type(JsonNode schema) {
         return schema.path("schemaType").asString("AVRO");
     }

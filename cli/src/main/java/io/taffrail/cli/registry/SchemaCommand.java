@@ -16,7 +16,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code taffrail schema list|check|register|infer}, and those that have a class of their own. */
+/**
+ * {@code taffrail schema list|check|register|infer}. The other subcommands have their own classes.
+ */
 @Command(
         name = "schema",
         description = "List, show, check, register and delete schemas, or infer one from records.",
@@ -193,7 +195,7 @@ public final class SchemaCommand {
             return 0;
         }
         System.out.println(SchemaText.readable(found.path("schema").asString("")));
-        // The schema alone goes to a file or a pipe.
+        // On standard error, so that only the schema goes to a file or a pipe.
         System.err.println(
                 "%s, inferred from %s records of %s"
                         .formatted(

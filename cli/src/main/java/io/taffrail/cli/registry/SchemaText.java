@@ -10,7 +10,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The text of a schema: in files as people save them, and laid out for people to read. */
+/** Reads schema text from files, and formats it for display. */
 final class SchemaText {
 
     /** Keeps numbers as they are written. */
@@ -45,7 +45,7 @@ final class SchemaText {
         return text.stripTrailing();
     }
 
-    /** JSON over as many lines as it takes; Protobuf is written for people already. */
+    /** Indents JSON. Protobuf is returned as it is. */
     static String readable(String text) {
         try {
             return EXACT.writer().with(LAYOUT).writeValueAsString(EXACT.readTree(text));

@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Whether a subject accepts a schema, found out before it is registered.
- *
- * @param known the version that says the same, if there is one
- * @param reasons why it is refused; empty when it is accepted
- * @param against the version that it was compared with, where that is the reason
+ * The result of checking a schema against a subject before it is registered.
+ * @param known the version with an equivalent schema, if there is one
+ * @param reasons why it is rejected; empty if it is accepted
+ * @param against the version that it is incompatible with, if that is the reason
  */
 record Verdict(
         String subject,
@@ -52,7 +51,7 @@ record Verdict(
         return reasons.isEmpty();
     }
 
-    /** Why it is refused, a line for each reason. */
+    /** The rejection message, with one line per reason. */
     String refusal() {
         String compared =
                 against == null

@@ -41,7 +41,7 @@ public final class ClusterSchemas {
 
     private record Related(ParsedSchema schema, Affinity affinity) {}
 
-    /** A schema and the id that its records begin with. */
+    /** A schema and the id that prefixes its records. */
     public record Numbered(int id, ParsedSchema schema) {}
 
     public ClusterSchemas(Cluster cluster) {
@@ -168,7 +168,7 @@ public final class ClusterSchemas {
         }
     }
 
-    /** Each stands behind those that it needs itself. */
+    /** Adds the references in dependency order: each follows those that it needs. */
     private void addReferences(JsonNode schema, Map<String, String> known) {
         for (JsonNode reference : schema.path("references")) {
             String name = reference.path("name").asString("");
@@ -182,7 +182,7 @@ public final class ClusterSchemas {
                                 + " has no fixed version, so the order of its fields is unknown. Upgrade the gateway, or use --stored to bypass schemas.");
             }
             String version = "/versions/" + reference.path("version").asInt(0) + "?deleted=true";
-            // A schema that is fetched by id has no subject, so its references come qualified.
+            // A schema that is fetched by id has no subject, so its references are qualified.
             String context = Subject.parse(schema.path("subject").asString("")).context();
             find("/subjects/"
                             + encoded(

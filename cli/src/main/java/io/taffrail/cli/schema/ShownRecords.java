@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Shows keys and values that have a schema as the JSON or the text that they stand for.
- *
+ * Decodes keys and values that have a schema to JSON or text.
  * @param isForInput whether to quote strings that {@code produce} would otherwise misread
  */
 public record ShownRecords(ClusterSchemas schemas, boolean isForInput) {
@@ -25,7 +24,7 @@ public record ShownRecords(ClusterSchemas schemas, boolean isForInput) {
         this(schemas, false);
     }
 
-    /** The record as it is to be shown; all but its key and value is that of the stored one. */
+    /** Returns the record with its key and value decoded, and all other fields unchanged. */
     public ConsumerRecord<byte[], byte[]> show(ConsumerRecord<byte[], byte[]> stored) {
         byte[] key = show(stored, true);
         byte[] value = show(stored, false);
@@ -53,7 +52,7 @@ public record ShownRecords(ClusterSchemas schemas, boolean isForInput) {
                 : schemas.byHeader(header);
     }
 
-    /** What follows the id of a value that has a schema, in its header or in the value. */
+    /** The bytes after the schema id of a value, whether the id is in a header or in the value. */
     public static ByteBuffer valueAfterId(ConsumerRecord<byte[], byte[]> record) {
         SchemaHeader header = header(record, false);
         return header == null
@@ -66,7 +65,7 @@ public record ShownRecords(ClusterSchemas schemas, boolean isForInput) {
         return last == null ? null : SchemaHeader.parse(last.value());
     }
 
-    /** The key or value as it is to be shown; the stored array if it is not decoded. */
+    /** The decoded key or value, or the stored array if it is not decoded. */
     public byte @Nullable [] show(ConsumerRecord<byte[], byte[]> record, boolean isKey) {
         byte[] data = isKey ? record.key() : record.value();
         if (data == null) {

@@ -9,16 +9,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes keys and values as the schemas of a topic say.
- *
- * @param keys empty when keys have none
- * @param values empty when values have none
+ * Serializes keys and values with the schemas of a topic.
+ * @param keys empty if keys have no schema
+ * @param values empty if values have no schema
  * @param hasKeyVersions whether the topic is compacted and its key schema has several versions
  */
 public record TopicRecords(
         Optional<Numbered> keys, Optional<Numbered> values, boolean hasKeyVersions) {
 
-    /** Of a topic without schemas. */
+    /** For a topic without schemas. */
     public static final TopicRecords PLAIN =
             new TopicRecords(Optional.empty(), Optional.empty(), false);
 
@@ -32,13 +31,12 @@ public record TopicRecords(
     }
 
     /**
-     * @param place where the key was written, for the message when it does not fit
+     * @param place the location in the input, for the message if the key does not match the schema
      */
     public byte @Nullable [] key(byte @Nullable [] key, String place) {
         return encoded(key, keys, place + ": the key");
     }
 
-    /** The same for a value. */
     public byte @Nullable [] value(byte @Nullable [] value, String place) {
         return encoded(value, values, place + ": the value");
     }

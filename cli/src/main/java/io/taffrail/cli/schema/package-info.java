@@ -1,6 +1,6 @@
 /**
- * Records of topics that have schemas: the schemas come from a gateway, and are asked for only
- * where a record or a topic has one. Used by the thread of the command.
+ * Serialization for topics that have schemas. The schemas come from a gateway, and are requested
+ * only if a record or a topic has one. Used by the command's thread.
  */
 @NullMarked
 package io.taffrail.cli.schema;

@@ -7,13 +7,13 @@ import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /**
- * The user that a cluster begins with, as its controllers read it: a line for each mechanism, with
- * the user, the mechanism, the iterations, and in Base64 the salt and two keys, from which the
- * password cannot be told.
+ * Formats a cluster's initial user for its controllers. Each mechanism has one line with the user,
+ * the mechanism, the iterations, and the salt and two keys in Base64. The password cannot be
+ * derived from them.
  */
 final class FirstUser {
 
-    /** What Kafka asks for at least, and clients compute too. */
+    /** Kafka's minimum. Clients have to compute these iterations too. */
     private static final int ITERATIONS = 4096;
 
     private FirstUser() {}

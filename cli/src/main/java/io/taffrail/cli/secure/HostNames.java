@@ -8,7 +8,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The names that a certificate has to carry, since clients compare them with the one they used. */
+/**
+ * The host names that a certificate must contain, because clients verify the name that they
+ * connected to.
+ */
 final class HostNames {
 
     private static final String NAME = "[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?";
@@ -16,8 +19,8 @@ final class HostNames {
     private HostNames() {}
 
     /**
-     * @param given by the user; they come first
-     * @throws CommandFailure naming what is neither a name nor an address
+     * @param given the user's names, which come first
+     * @throws CommandFailure for a value that is neither a host name nor an address
      */
     static List<String> of(List<String> given) {
         Set<String> names = new LinkedHashSet<>(checked(given));
@@ -28,7 +31,7 @@ final class HostNames {
                 names.add(own);
             }
         } catch (UnknownHostException e) {
-            // A machine whose name has no address; the other names remain.
+            // This machine's name does not resolve. The other names remain.
         }
         return List.copyOf(names);
     }

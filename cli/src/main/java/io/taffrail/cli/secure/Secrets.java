@@ -4,10 +4,10 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.stream.Collectors;
 
-/** Random texts that no one can guess. */
+/** Generates random passwords and secrets. */
 final class Secrets {
 
-    /** Without those that people mistake for each other. */
+    /** Omits characters that are easily confused. */
     private static final String LETTERS =
             "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
@@ -17,7 +17,7 @@ final class Secrets {
 
     private Secrets() {}
 
-    /** One that can be typed, and needs no quotes in a shell. */
+    /** A password that can be typed and needs no quotes in a shell. */
     static String password() {
         return RANDOM.ints(PASSWORD_LETTERS, 0, LETTERS.length())
                 .mapToObj(i -> String.valueOf(LETTERS.charAt(i)))

@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes certificates and a first administrator; the next start with the folder asks everybody. */
+/**
+ * Generates certificates and an initial administrator. From the next start with that directory, all
+ * clients must authenticate.
+ */
 @Command(
         name = "secure",
         description = {
@@ -92,7 +95,7 @@ public final class SecureCommand implements Callable<Integer> {
             return 0;
         }
         String password = Secrets.password();
-        // In the end or not at all: half of it would keep the node from starting.
+        // Stage the files first, because a partial set would prevent the node from starting.
         Path unfinished = folder.beginAnew();
         try {
             folder.write(unfinished, NodeCertificate.make(unfinished, names), admin, password);

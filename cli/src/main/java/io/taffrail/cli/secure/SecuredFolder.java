@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files that secure the node of a data folder: {@code security/} for the node, {@code clients/}
- * for those who connect, and {@code security.properties}, by which the node finds them.
+ * The security files in a node's data directory: {@code security/} for the node, {@code clients/}
+ * for its clients, and {@code security.properties}, through which the node finds them.
  */
 final class SecuredFolder {
 
@@ -35,7 +35,7 @@ final class SecuredFolder {
     }
 
     /**
-     * @throws CommandFailure when it is secured already
+     * @throws CommandFailure if the directory is already secured
      */
     void requireUnsecured() {
         for (String name : List.of(SETTINGS, OF_NODE, OF_CLIENTS)) {
@@ -50,7 +50,7 @@ final class SecuredFolder {
         }
     }
 
-    /** A folder that only this user can read, for files that do not count yet. */
+    /** Creates a staging directory that only this user can read. */
     Path beginAnew() throws IOException {
         Files.createDirectories(data);
         return Files.createTempDirectory(
@@ -79,7 +79,9 @@ final class SecuredFolder {
         write(into.resolve(SETTINGS), settings(admin));
     }
 
-    /** Puts all of it in its place; the settings come last, since they make it count. */
+    /**
+     * Moves the staged files into place. The settings come last, because they activate the rest.
+     */
     void finish(Path written) throws IOException {
         giveToOwner(written);
         for (String name : List.of(OF_NODE, OF_CLIENTS, SETTINGS)) {
@@ -139,7 +141,7 @@ final class SecuredFolder {
         Files.writeString(file, text, StandardCharsets.UTF_8, StandardOpenOption.WRITE);
     }
 
-    /** The same names as in a properties file of Kafka; `taffrail up` reads it by itself. */
+    /** Uses Kafka's property names. `taffrail up` reads the file automatically. */
     private String settings(String admin) {
         Path files = data.resolve(OF_NODE);
         return """
@@ -164,7 +166,7 @@ final class SecuredFolder {
                 .formatted(files.toString().replace("\\", "\\\\"), admin);
     }
 
-    /** With the trusted certificate in it, so that the file works wherever it is copied to. */
+    /** Embeds the CA certificate, so that the file works wherever it is copied. */
     private static String forClients(String admin, String password, String authority) {
         return """
         # For Kafka clients and tools (--command-config, --producer.config …) and for `taffrail`.
@@ -192,7 +194,7 @@ final class SecuredFolder {
         }
     }
 
-    /** The settings with which the first user signs in. */
+    /** The client configuration of the initial user. */
     Path forClients() {
         return data.resolve(OF_CLIENTS).resolve("client.properties");
     }

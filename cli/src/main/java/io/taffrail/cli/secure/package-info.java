@@ -1,4 +1,4 @@
-/** {@code taffrail secure}: makes certificates and a first administrator for a node. */
+/** {@code taffrail secure}: generates certificates and an initial administrator for a node. */
 @NullMarked
 package io.taffrail.cli.secure;
 

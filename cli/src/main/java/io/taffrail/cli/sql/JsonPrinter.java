@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An object for each row, on a line of its own. */
+/** Prints one JSON object per row and line. */
 public final class JsonPrinter implements ResultPrinter {
 
     private final PrintStream out;
@@ -18,7 +18,7 @@ public final class JsonPrinter implements ResultPrinter {
         this.out = out;
     }
 
-    /** SQL allows a name twice, and an object does not. */
+    /** SQL allows duplicate column names, but a JSON object does not. */
     @Override
     public void columns(List<ResultColumn> columns) {
         for (ResultColumn column : columns) {

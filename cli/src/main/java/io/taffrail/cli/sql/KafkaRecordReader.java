@@ -16,7 +16,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Takes one range after the other from those that are left, and reads it. */
+/** Reads the remaining offset ranges one at a time. */
 final class KafkaRecordReader implements RecordReader {
 
     private static final Duration POLL = Duration.ofMillis(250);
@@ -34,8 +34,8 @@ final class KafkaRecordReader implements RecordReader {
     /**
      * @param consumer must not reset its offsets
      * @param left shared with the other threads of the scan
-     * @param isStopped whether no more records are wanted
-     * @param atEnd throws if what was read is not valid
+     * @param isStopped whether to stop reading
+     * @param atEnd throws if the records that were read are not valid
      */
     KafkaRecordReader(
             Consumer<byte[], byte[]> consumer,

@@ -23,7 +23,7 @@ record KafkaTopicLog(
         ReadProgress progress)
         implements TopicLog {
 
-    /** Small enough that all threads end at about the same time, also with one partition. */
+    /** Small enough that all threads finish at about the same time, even with one partition. */
     private static final long PIECE_RECORDS = 250_000;
 
     @Override

@@ -33,15 +33,17 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
-/** Topics in Kafka's protocol, with the committed records that they have when they are opened. */
+/**
+ * Reads topics over Kafka's protocol, up to the records that are committed when a topic is opened.
+ */
 public final class KafkaTopics implements Topics {
 
-    /** How many of the newest records show what columns a topic has. */
+    /** The number of newest records from which a topic's columns are inferred. */
     private static final int SAMPLE_RECORDS = 1_000;
 
     private static final Duration SAMPLE_TIME_MAX = Duration.ofSeconds(5);
 
-    /** Each thread has up to two answers of a broker in memory, and what they unpack to. */
+    /** Each thread holds up to two fetch responses in memory, plus their decompressed records. */
     private static final int FETCH_BYTES = 4 << 20;
 
     private final Cluster cluster;
@@ -53,8 +55,8 @@ public final class KafkaTopics implements Topics {
     private volatile boolean isStopped;
 
     /**
-     * @param shown what shows records with a schema as JSON, one for each thread
-     * @param notes takes a line on what is not read
+     * @param shown supplies one schema decoder per thread
+     * @param notes receives a message about records that are not read
      */
     public KafkaTopics(
             Cluster cluster,
@@ -69,7 +71,7 @@ public final class KafkaTopics implements Topics {
         this.notes = notes;
     }
 
-    /** Ends what is being read, from another thread. */
+    /** Stops all reads. Called from another thread. */
     public void stop() {
         isStopped = true;
     }
@@ -141,7 +143,7 @@ public final class KafkaTopics implements Topics {
         }
     }
 
-    /** A consumer continues at its offset in a new topic of the same name. */
+    /** A consumer would continue at its offset in a new topic of the same name. */
     private void requireSame(String topic, Uuid id) {
         if (!idOf(topic).equals(id)) {
             throw new CommandFailure(
@@ -191,9 +193,9 @@ public final class KafkaTopics implements Topics {
     }
 
     /**
-     * From the ends of the log, whatever is read of it: a statement about an hour without records
-     * has columns too. Offsets without records, such as the ends of transactions, make it look
-     * further back.
+     * Samples the end of the log regardless of the range that is read, so that a query over an hour
+     * without records still has columns. Offsets without records, such as transaction markers, make
+     * it read further back.
      */
     private List<ConsumerRecord<byte[], byte[]>> newest(
             Consumer<byte[], byte[]> consumer, Set<TopicPartition> partitions) {

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much memory the engine gets: what the process may take, without the heap, in which the
- * records are that are being read, and without what the engine does not count.
+ * Computes the engine's memory limit: the limit of the process, minus the heap, which holds the
+ * records being read, and minus the memory that the engine does not track.
  */
 public final class MemoryShare {
 
@@ -17,14 +17,16 @@ public final class MemoryShare {
     private static final long UNCOUNTED_BYTES = 128 * MB;
     private static final long ENGINE_BYTES_MIN = 128 * MB;
 
-    /** A statement is not the only thing that a machine does. */
+    /**
+     * By default a query gets a quarter of the machine's memory, because other work runs there too.
+     */
     private static final int OF_MACHINE = 4;
 
     private MemoryShare() {}
 
     /**
      * @param given such as 2g, or null for a quarter of the machine's memory
-     * @param heapBytes the largest that the heap can get
+     * @param heapBytes the maximum heap size
      */
     public static long engineBytes(@Nullable String given, long machineBytes, long heapBytes) {
         long needed = heapBytes + UNCOUNTED_BYTES + ENGINE_BYTES_MIN;
@@ -37,7 +39,7 @@ public final class MemoryShare {
         return all - heapBytes - UNCOUNTED_BYTES;
     }
 
-    /** What the process may take with an engine that may take this. */
+    /** The memory limit of the process for the given engine limit. */
     public static long allBytes(long engineBytes, long heapBytes) {
         return engineBytes + heapBytes + UNCOUNTED_BYTES;
     }

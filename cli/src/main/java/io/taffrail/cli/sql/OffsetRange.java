@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
-/** Some records of a partition, one after the other. */
+/** A contiguous range of offsets in a partition. */
 record OffsetRange(TopicPartition partition, long startOffset, long endOffset) {
 
     long records() {
@@ -16,9 +16,8 @@ record OffsetRange(TopicPartition partition, long startOffset, long endOffset) {
     }
 
     /**
-     * The newest records of all ranges: each keeps the same share.
-     *
-     * @param recordsMax how many
+     * The newest records of all ranges. Each range keeps the same fraction.
+     * @param recordsMax the total number of records to keep
      */
     static List<OffsetRange> newest(List<OffsetRange> ranges, long recordsMax) {
         double share = (double) recordsMax / Math.max(1, records(ranges));
@@ -28,7 +27,7 @@ record OffsetRange(TopicPartition partition, long startOffset, long endOffset) {
         List<OffsetRange> newest = new ArrayList<>();
         long seen = 0;
         for (OffsetRange range : ranges) {
-            // Rounded over all ranges, so that the sum is right.
+            // Rounded cumulatively, so that the sum is exact.
             long keptBefore = Math.round(share * seen);
             seen += range.records();
             long kept = Math.round(share * seen) - keptBefore;
@@ -37,7 +36,7 @@ record OffsetRange(TopicPartition partition, long startOffset, long endOffset) {
         return newest;
     }
 
-    /** The same in pieces that threads can share out. */
+    /** Splits the range into pieces that threads can read in parallel. */
     List<OffsetRange> pieces(long recordsMax) {
         List<OffsetRange> pieces = new ArrayList<>();
         for (long start = startOffset; start < endOffset; start += recordsMax) {

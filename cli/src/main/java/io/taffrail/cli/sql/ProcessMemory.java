@@ -7,28 +7,28 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * Has the system limit the memory of this process. The engine's own limit leaves out the texts that
- * it computes with, and a few thousand long ones would take all that the machine has.
+ * Sets an operating system limit on the memory of this process. The engine's own limit excludes the
+ * strings that it computes with, and a few thousand long ones could exhaust the machine's memory.
  */
 public final class ProcessMemory {
 
-    /** The resource in Linux: memory that a process writes and shares with no other. */
+    /** The Linux resource limit for private, writable memory. */
     private static final int RLIMIT_DATA = 2;
 
-    /** Stacks, classes and compiled code are reserved, and hardly used. */
+    /** Stacks, classes and compiled code reserve memory that is mostly unused. */
     private static final long RESERVED_BYTES = 512L << 20;
 
     private static volatile boolean isOwn;
 
     private ProcessMemory() {}
 
-    /** Says that this process is there for one command alone. Only then it is limited. */
+    /** Declares that this process runs only one command. Otherwise no limit is set. */
     public static void own() {
         isOwn = true;
     }
 
     /**
-     * @param usedBytes what the process should use at most
+     * @param usedBytes the maximum memory that the process should use
      */
     public static void limit(long usedBytes) {
         if (!isOwn) {
@@ -49,7 +49,7 @@ public final class ProcessMemory {
                                     ValueLayout.JAVA_INT,
                                     ValueLayout.JAVA_INT,
                                     ValueLayout.ADDRESS));
-            // It fails where a lower limit is set already, which then holds.
+            // This fails if a lower limit is already set, which then applies.
             int _ = (int) setLimit.invokeExact(RLIMIT_DATA, limits);
         } catch (Throwable e) {
             throw new IllegalStateException("Cannot set the memory limit of this process.", e);

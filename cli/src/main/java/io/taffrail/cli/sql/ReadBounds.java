@@ -6,13 +6,12 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Which records of a topic are read.
- *
- * @param recordsMax the newest so many, or 0 for all
+ * The range of a topic to read.
+ * @param recordsMax the maximum number of newest records, or 0 for all
  */
 public record ReadBounds(Place from, Place to, long recordsMax) {
 
-    /** A place in a topic, such as its end. */
+    /** A position in a topic, such as its end. */
     @FunctionalInterface
     public interface Place {
         Map<TopicPartition, Long> find(Consumer<?, ?> consumer, Set<TopicPartition> partitions);

@@ -7,8 +7,8 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows on standard error how many records were read, if that is a terminal, until there is a first
- * row to print. All threads that read call it.
+ * Shows the number of records read on standard error, if that is a terminal, until the first row is
+ * printed. Thread-safe.
  */
 public final class ReadProgress implements AutoCloseable {
 
@@ -18,7 +18,7 @@ public final class ReadProgress implements AutoCloseable {
     private volatile @Nullable ProgressBar bar;
     private boolean isClosed;
 
-    /** So many more records are about to be read. */
+    /** Adds to the number of records that will be read. */
     synchronized void expect(long records) {
         if (!isWatched || isClosed) {
             return;

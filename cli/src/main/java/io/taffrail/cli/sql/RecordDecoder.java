@@ -10,7 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the parts of records that a scan uses. For one thread. */
+/** Decodes the parts of records that a scan uses. Not thread-safe. */
 final class RecordDecoder {
 
     private final ShownRecords shown;

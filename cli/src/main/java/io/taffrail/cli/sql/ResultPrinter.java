@@ -2,9 +2,9 @@ package io.taffrail.cli.sql;
 
 import io.taffrail.sql.ResultSink;
 
-/** Prints an answer in one of the formats. */
+/** Prints a query result in one output format. */
 public interface ResultPrinter extends ResultSink {
 
-    /** Prints what is still held back. */
+    /** Prints any buffered rows. */
     default void end() {}
 }

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Columns as wide as their widest cell, numbers to the right. It waits for the first rows to learn
- * the widths; of a long answer the later ones may be wider.
+ * Prints a table with right-aligned numbers. It buffers the first rows to determine the column
+ * widths, so later rows of a long result may be wider.
  */
 public final class TablePrinter implements ResultPrinter {
 
     private static final int ROWS_HELD_MAX = 1_000;
     private static final String NULL = "-";
 
-    /** What EXPLAIN answers: a drawing that has lines of its own. */
+    /** The result column of EXPLAIN, a diagram that spans several lines. */
     private static final String PLAN = "explain_value";
 
     private final PrintStream out;

@@ -1,6 +1,6 @@
 /**
- * What {@code taffrail sql} reads and prints. Records are read by the threads of the engine, each
- * with a consumer of its own; all else is used by the thread of the command.
+ * The input and output of {@code taffrail sql}. The engine's threads read records, each with its
+ * own consumer. Everything else is used by the command's thread.
  */
 @NullMarked
 package io.taffrail.cli.sql;

@@ -12,7 +12,7 @@ class LayoutTest {
     private static final Path DIRECTORY = Path.of("cluster");
 
     @Test
-    void eachNodeHasPortsOfItsOwn() {
+    void eachNodeHasItsOwnPorts() {
         assertThat(new Layout(3, 4, 2, 9092, 8080, 19090).nodes(DIRECTORY))
                 .flatExtracting(Layout.Node::ports)
                 .doesNotHaveDuplicates();
@@ -29,8 +29,8 @@ class LayoutTest {
     }
 
     @Test
-    void aPortThatWouldBeTwoNodesIsNamedWithBoth() {
-        // Kafka's ports reach from 24592 by twos to the second gateway's.
+    void aPortConflictNamesBothNodes() {
+        // The Kafka ports run from 24592 in steps of two, up to the second gateway's.
         assertThatThrownBy(() -> new Layout(3, 4, 2, 24_592, 24_580, 24_600).nodes(DIRECTORY))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining(
@@ -39,7 +39,7 @@ class LayoutTest {
     }
 
     @Test
-    void nodesThatHaveNoProcessorToThemselvesCompileLess() {
+    void nodesDisableC2WhenTheyOutnumberTheCpus() {
         var layout = new Layout(3, 3, 2, 9092, 8080, 19090);
 
         assertThat(layout.javaOptions(2)).isEqualTo("-XX:TieredStopAtLevel=1");

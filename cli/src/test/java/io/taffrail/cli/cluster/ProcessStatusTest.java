@@ -33,7 +33,7 @@ class ProcessStatusTest {
     }
 
     @Test
-    void aCommandLineIsWholeOrEmptyWhileTheProcessStartsOtherPrograms() throws Exception {
+    void aCommandLineIsCompleteOrEmptyWhileTheProcessExecutesOtherPrograms() throws Exception {
         String script = "[ $1 = 0 ] || exec sh -c \"$0\" \"$0\" $(($1 - 1)) node.properties";
         Process process =
                 new ProcessBuilder("sh", "-c", script, script, "1500", "node.properties").start();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Which address a command uses, where that is decided without a broker. */
+/** Which address a command uses, in the cases that need no broker. */
 class ClusterTest {
 
     @AfterEach

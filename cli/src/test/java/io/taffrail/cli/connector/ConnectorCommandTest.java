@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The commands against a worker whose answers have the shapes of Kafka's documentation. */
+/** Runs the commands against a worker whose responses follow Kafka's documentation. */
 class ConnectorCommandTest {
 
     private static final String RUNNING =
@@ -75,7 +75,7 @@ class ConnectorCommandTest {
     }
 
     @Test
-    void theListEndsWithOneWhereSomethingHasFailed() {
+    void listExitsWithStatusOneIfSomethingHasFailed() {
         Captured list = run("list");
 
         assertThat(list.exitCode()).isEqualTo(1);
@@ -132,7 +132,7 @@ class ConnectorCommandTest {
     }
 
     @Test
-    void oneThatExistsIsChangedAndTheChangesAreShown() throws IOException {
+    void anExistingConnectorIsUpdatedAndTheChangesAreShown() throws IOException {
         Path file = Files.writeString(directory.resolve("orders.json"), CONFIG);
         assertThat(run("create", file.toString()).output())
                 .isEqualTo("orders already has this configuration\n");
@@ -168,7 +168,7 @@ class ConnectorCommandTest {
     }
 
     @Test
-    void anErrorStandsBesideItsSetting() {
+    void anErrorIsShownNextToItsSetting() {
         worker.knows(
                 "PUT /connector-plugins/FileStreamSource/config/validate",
                 """
@@ -188,7 +188,7 @@ class ConnectorCommandTest {
     }
 
     @Test
-    void aWrongClassIsAnsweredWithTheNearestOne() {
+    void anUnknownClassIsRejectedWithTheClosestMatch() {
         assertThat(run("create", "new", "-c", "connector.class=FileStremSource").output())
                 .contains(
                         "FileStremSource is not installed. Did you mean org.apache.kafka.connect.file.FileStreamSourceConnector?");
@@ -197,7 +197,7 @@ class ConnectorCommandTest {
     }
 
     @Test
-    void onlyWhatIsNamedIsChanged() {
+    void onlyTheNamedConnectorsAreChanged() {
         assertThat(run("pause", "orders", "archive").output())
                 .isEqualTo("paused orders\npaused archive\n");
         assertThat(run("restart", "orders", "--failed").output())
@@ -221,13 +221,13 @@ class ConnectorCommandTest {
     }
 
     @Test
-    void aRebalanceIsWaitedFor() {
+    void aRequestIsRetriedDuringARebalance() {
         worker.rebalances(2);
         assertThat(run("resume", "orders").output()).isEqualTo("resumed orders\n");
     }
 
     @Test
-    void whereNoWorkerAnswersTheAddressIsNamed() {
+    void anUnreachableWorkerIsReportedWithItsAddress() {
         worker.hangUp();
 
         assertThat(run("list").output())

@@ -31,7 +31,7 @@ class ConnectorFileTest {
                 "# orders\r\n// sink\r\n{\"name\":\"a\",\"tasks.max\":2,\"topics\":\"x\"}",
                 "# a comment\nname=a\ntasks.max = 2\r\ntopics=x \n"
             })
-    void eachFormThatPeopleKeepIsTheSameConnector(String text) throws IOException {
+    void everyFileFormatYieldsTheSameConnector(String text) throws IOException {
         ConnectorFile file = read(text);
 
         assertThat(file.name()).isEqualTo("a");
@@ -50,7 +50,7 @@ class ConnectorFileTest {
                     {"transforms": ["a"]}   | the setting transforms is an array
                     ' '                     | orders.json is empty
                     """)
-    void whatIsNoConnectorIsNamed(String text, String reason) {
+    void aFileWithoutAValidConnectorIsReported(String text, String reason) {
         assertThatThrownBy(() -> read(text)).hasMessageContaining(reason);
     }
 }

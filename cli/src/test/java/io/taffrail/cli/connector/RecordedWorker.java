@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Answers as a worker of Kafka Connect does, with what the test has it know. */
+/** A mock Kafka Connect worker that returns the responses that the test registers. */
 final class RecordedWorker implements AutoCloseable {
 
     private final HttpServer server;
@@ -40,17 +40,17 @@ final class RecordedWorker implements AutoCloseable {
         return this;
     }
 
-    /** Refuses so many requests first, as while workers join or leave. */
+    /** Rejects the given number of requests first, as during a rebalance. */
     void rebalances(int times) {
         rebalancing.set(times);
     }
 
-    /** Closes each connection without an answer, from now on. */
+    /** Closes all later connections without a response. */
     void hangUp() {
         isSilent = true;
     }
 
-    /** What would change something, each with its body. */
+    /** The mutating requests, each with its body. */
     List<String> changes() {
         return requests.stream()
                 .filter(each -> !each.startsWith("GET") && !each.contains("/validate"))
@@ -90,7 +90,7 @@ final class RecordedWorker implements AutoCloseable {
         exchange.close();
     }
 
-    /** The words of a command that asks this worker. */
+    /** The arguments of a command that uses this worker. */
     String[] words(String... command) {
         var words = new ArrayList<String>(List.of("connector"));
         words.addAll(List.of(command));

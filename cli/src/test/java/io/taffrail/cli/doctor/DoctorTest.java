@@ -26,14 +26,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each ✗ of the doctor, caused; where nothing is wrong is tested with a real node. */
+/** Provokes each failure that the doctor reports. The healthy case is tested with a real node. */
 @Tag("slow")
 class DoctorTest {
 
     private static final String NO_HTTP = "http://127.0.0.1:1";
 
     @Test
-    void aNameThatNobodyKnows() {
+    void anUnresolvableHostName() {
         Captured told = doctor("nowhere.invalid:9092");
         assertThat(told.exitCode()).isEqualTo(1);
         assertThat(told.output())
@@ -43,7 +43,7 @@ class DoctorTest {
     }
 
     @Test
-    void aPortThatIsClosed() throws Exception {
+    void aClosedPort() throws Exception {
         int closed;
         try (var socket = new ServerSocket(0)) {
             closed = socket.getLocalPort();
@@ -54,7 +54,7 @@ class DoctorTest {
     }
 
     @Test
-    void theHttpPortInPlaceOfKafkas() throws Exception {
+    void theHttpPortInsteadOfTheKafkaPort() throws Exception {
         HttpServer gateway = gateway(Instant.now().toEpochMilli());
         try {
             String address = "127.0.0.1:" + gateway.getAddress().getPort();
@@ -68,7 +68,7 @@ class DoctorTest {
     }
 
     @Test
-    void aPortThatWantsTls() throws Exception {
+    void aPortThatRequiresTls() throws Exception {
         try (ServerSocket secured =
                 SSLServerSocketFactory.getDefault()
                         .createServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -79,7 +79,7 @@ class DoctorTest {
     }
 
     @Test
-    void somethingElseOnThePort() throws Exception {
+    void anUnknownProtocolOnThePort() throws Exception {
         try (var other = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> hangUp(other));
             assertThat(doctor("127.0.0.1:" + other.getLocalPort()).output())
@@ -88,7 +88,7 @@ class DoctorTest {
     }
 
     @Test
-    void aListenerThatTellsANameNobodyKnowsHere() throws Exception {
+    void aListenerThatAdvertisesAnUnresolvableHost() throws Exception {
         try (var broker = broker("broker-1.invalid", 9092, 1, Errors.NONE, false)) {
             Captured told = doctor(broker.address());
             assertThat(told.exitCode()).isEqualTo(1);
@@ -101,7 +101,7 @@ class DoctorTest {
     }
 
     @Test
-    void aListenerThatTellsAPortNobodyListensOn() throws Exception {
+    void aListenerThatAdvertisesAClosedPort() throws Exception {
         try (var broker = broker("127.0.0.1", 1, 1, Errors.NONE, false)) {
             assertThat(doctor(broker.address()).output())
                     .contains("✗ broker 1: advertises 127.0.0.1:1, which is unreachable");
@@ -119,7 +119,7 @@ class DoctorTest {
     }
 
     @Test
-    void aClockThatIsWrongAndADoorThatIsShut() throws Exception {
+    void aSkewedClockAndAnUnreachableGateway() throws Exception {
         HttpServer gateway = gateway(Instant.now().toEpochMilli() + 3_600_000);
         try {
             String url = "http://127.0.0.1:" + gateway.getAddress().getPort();
@@ -180,13 +180,13 @@ class DoctorTest {
                 });
     }
 
-    /** Without a certificate it refuses each handshake, in TLS's own words. */
+    /** Without a certificate, it rejects each handshake with a TLS alert. */
     private static void shakeHands(ServerSocket secured) {
         while (!secured.isClosed()) {
             try (var client = (SSLSocket) secured.accept()) {
                 client.startHandshake();
             } catch (Exception refused) {
-                // The next one, until it is closed.
+                // Accept the next connection, until the listener is closed.
             }
         }
     }
@@ -194,7 +194,7 @@ class DoctorTest {
     private static void hangUp(ServerSocket listening) {
         while (!listening.isClosed()) {
             try (var _ = listening.accept()) {
-                // Whatever it wanted to say, nobody listens.
+                // Close the connection without reading it.
             } catch (Exception closed) {
                 return;
             }

@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** Answers in Kafka's words what the test wants it to: states that no single real node is in. */
+/** A mock broker with scripted Kafka responses, for states that no single real node can be in. */
 final class ScriptedBroker implements AutoCloseable {
 
     private final ServerSocket listening;
@@ -42,7 +42,7 @@ final class ScriptedBroker implements AutoCloseable {
             try (Socket client = listening.accept()) {
                 answer(client);
             } catch (IOException | RuntimeException e) {
-                // The next connection gets its answer; a closed listener ends the loop.
+                // Continue with the next connection. A closed listener ends the loop.
             }
         }
     }

@@ -18,7 +18,10 @@ class NodeLabelTest {
 
     private static final String ZONE = "topology.kubernetes.io/zone";
 
-    /** As the API server gives a node, with the label's name in places where it is no label. */
+    /**
+     * A node as the API server returns it, with the label's name also in places that are not
+     * labels.
+     */
     private static final String NODE =
             """
             {"kind": "Node", "metadata": {"name": "n-1",
@@ -76,7 +79,7 @@ class NodeLabelTest {
     }
 
     @Test
-    void whoMayNotReadNodesIsToldWhatToAllow() {
+    void aForbiddenReadReportsThePermissionToGrant() {
         assertThatThrownBy(() -> labels("other").read("n-1", ZONE))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("returned status 403")

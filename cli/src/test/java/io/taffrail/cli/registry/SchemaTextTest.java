@@ -55,12 +55,12 @@ class SchemaTextTest {
                 "-       | {\"type\":\"array\",\"items\":{\"type\":\"string\"}} | JSON",
                 "a.json  | {\"type\":                                    | JSON"
             })
-    void theLanguageFollowsFromNameAndContent(String file, String text, SchemaType expected) {
+    void theSchemaTypeIsDetectedFromNameAndContent(String file, String text, SchemaType expected) {
         assertThat(Language.of(file, text)).isEqualTo(expected);
     }
 
     @Test
-    void aMistakeOnTheCommandLineIsNamed(@TempDir Path folder) throws Exception {
+    void anInvalidArgumentIsNamed(@TempDir Path folder) throws Exception {
         Path empty = Files.writeString(folder.resolve("empty.avsc"), "\r\n");
         Path schema = Files.writeString(folder.resolve("a.avsc"), "\"int\"");
         assertThat(check("none.avsc")).contains("File none.avsc does not exist");

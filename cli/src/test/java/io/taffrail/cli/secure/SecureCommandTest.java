@@ -25,7 +25,7 @@ class SecureCommandTest {
     @TempDir private Path data;
 
     @Test
-    void theNodeGetsACertificateForEachNameAndClientsTheAuthorityThatSignedIt() throws Exception {
+    void theNodeGetsACertificateForEachNameAndClientsGetItsCa() throws Exception {
         NodeCertificate made =
                 NodeCertificate.make(data, List.of("kafka.example.org", "10.0.0.7", "localhost"));
 
@@ -40,7 +40,7 @@ class SecureCommandTest {
     }
 
     @Test
-    void onlyTheUserCanReadWhatItWritesAndItWritesNoPasswordForTheNode() throws IOException {
+    void filesAreReadableOnlyByTheUserAndTheNodeGetsNoPassword() throws IOException {
         assertThat(run("--admin", "alice", "--host", "kafka.example.org")).isZero();
 
         try (Stream<Path> files = Files.walk(data)) {
@@ -64,7 +64,7 @@ class SecureCommandTest {
     }
 
     @Test
-    void aFolderThatIsSecuredAlreadyStaysAsItIs() throws IOException {
+    void anAlreadySecuredDirectoryIsUnchanged() throws IOException {
         run();
         String before = Files.readString(data.resolve("clients/client.properties"));
 
@@ -120,7 +120,7 @@ class SecureCommandTest {
     }
 
     @Test
-    void aHostWithASchemeIsRefusedWithWhatToWrite() {
+    void aHostWithASchemeIsRejectedWithTheRemedy() {
         assertThatThrownBy(() -> HostNames.of(List.of("https://a.example")))
                 .hasMessageContaining("Omit the scheme and port");
     }

@@ -32,7 +32,7 @@ class PrinterTest {
     }
 
     @Test
-    void aTableHasNumbersToTheRight() {
+    void aTableRightAlignsNumbers() {
         assertThat(print(TablePrinter::new))
                 .isEqualTo(
                         """
@@ -53,7 +53,7 @@ class PrinterTest {
     }
 
     @Test
-    void csvQuotesWhatNeedsIt() {
+    void csvQuotesOnlyFieldsThatNeedIt() {
         assertThat(print(out -> new CsvPrinter(out, false)))
                 .isEqualTo("name,n,n\r\n\"a, \"\"b\"\"\",5,\r\n\"{\"\"x\"\":1.10}\",12000,0.5\r\n");
     }

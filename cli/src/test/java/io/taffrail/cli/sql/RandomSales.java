@@ -59,7 +59,7 @@ record RandomSales(Random random) {
         return pick("visa", "Visa", "amex", "", "9", "10", "null", "a\"b\\", "ü😀", "{\"a\":1}");
     }
 
-    /** Its cells are text, and its rows are in a defined order. */
+    /** A query with text cells and a defined row order. */
     String query() {
         String where = " WHERE " + pick(time() + " AND ", time() + " AND ", "") + condition(2);
         return switch (random.nextInt(6)) {

@@ -36,13 +36,13 @@ class ReadingTest {
     }
 
     @Test
-    void piecesAreTheWholeRange() {
+    void piecesCoverTheWholeRange() {
         assertThat(range(0, 5, 12).pieces(3))
                 .containsExactly(range(0, 5, 8), range(0, 8, 11), range(0, 11, 12));
     }
 
     @Test
-    void theEngineGetsWhatTheHeapDoesNotNeed() {
+    void theEngineGetsTheMemoryThatTheHeapDoesNotNeed() {
         assertThat(MemoryShare.engineBytes("2g", 0, 384 * MB)).isEqualTo(1_536 * MB);
         assertThat(MemoryShare.engineBytes(null, 16_384 * MB, 384 * MB)).isEqualTo(3_584 * MB);
         assertThat(MemoryShare.engineBytes(null, 512 * MB, 384 * MB)).isEqualTo(128 * MB);

@@ -125,7 +125,7 @@ class SchemaColumnsTest {
     }
 
     @Test
-    void branchesWithTheSameFieldNamesAreToldApartByTheirValues() throws Exception {
+    void branchesWithTheSameFieldNamesAreDistinguishedByTheirValues() throws Exception {
         List<String> types =
                 List.of(
                         "'int'",
@@ -400,7 +400,7 @@ class SchemaColumnsTest {
         }
     }
 
-    /** Those of the value's fields. */
+    /** The columns of the value's fields. */
     private List<String> columns() {
         List<List<Object>> all = topic.run("DESCRIBE t").rows();
         return all.subList(4, all.size() - 2).stream()

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** Which release of Taffrail runs. Its one source is the parent POM, from which Maven copies it. */
+/** The running Taffrail release. Maven copies it from the parent POM, its only source. */
 public final class Release {
 
     private static final String RESOURCE = "release.properties";

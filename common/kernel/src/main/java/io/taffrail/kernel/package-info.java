@@ -1,4 +1,4 @@
-/** The shared vocabulary and the seams; imports no Spring, Netty, Ratis or Kafka class. */
+/** Shared domain types and abstractions. Imports no Spring, Netty, Ratis or Kafka class. */
 @NullMarked
 package io.taffrail.kernel;
 

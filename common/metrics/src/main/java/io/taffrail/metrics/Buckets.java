@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 
 /**
- * The bounds of histograms: few, since each costs a series for each label, and the same everywhere,
- * so that nodes can be added up.
+ * Histogram bucket boundaries. There are few, because each adds a series per label value, and all
+ * nodes use the same ones so that their histograms can be aggregated.
  */
 public final class Buckets {
 
-    /** A request takes from less than a millisecond to the half minute that clients wait. */
+    /** Requests take from under a millisecond up to the clients' timeout of 30 seconds. */
     public static final Duration[] REQUESTS =
             micros(
                     500,
@@ -28,7 +28,7 @@ public final class Buckets {
                     10_000_000,
                     30_000_000);
 
-    /** A write ends in the page cache within microseconds; a sync takes what the disk takes. */
+    /** A write to the page cache takes microseconds; the duration of a sync depends on the disk. */
     public static final Duration[] DISK =
             micros(
                     50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,

@@ -4,13 +4,13 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.taffrail.kernel.Release;
 
-/** Which build runs: a series that is always 1, for its labels, as is the custom. */
+/** The conventional build info metric: its value is always 1, and its labels identify the build. */
 public final class Build {
 
     private Build() {}
 
     /**
-     * @param service what this part of the process is
+     * @param service the role of this part of the process
      * @param nodeId its id in the cluster
      */
     public static void register(MeterRegistry registry, String service, int nodeId) {

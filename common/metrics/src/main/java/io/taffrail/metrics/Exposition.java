@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one scrape is told, written down while it waits. Series that belong to partitions and topics
- * are made this way and not registered one by one: they need no memory between scrapes, and go away
- * with what they measure.
+ * Collects the metrics of one scrape. Per-partition and per-topic series are built here rather than
+ * registered individually, so they use no memory between scrapes and disappear with their partition
+ * or topic.
  *
- * <p>A metric without any series is left out. For one scrape, on its thread.
+ * <p>A metric without series is omitted. An instance belongs to the thread of its scrape.
  */
 public final class Exposition {
 
@@ -35,9 +35,8 @@ public final class Exposition {
     }
 
     /**
-     * Begins a metric that goes up and down.
-     *
-     * @param name as it is exposed
+     * Adds a gauge.
+     * @param name the exposed name
      * @param help one sentence
      */
     public Gauge gauge(String name, String help) {
@@ -47,9 +46,8 @@ public final class Exposition {
     }
 
     /**
-     * Begins a metric that only grows while the process lives.
-     *
-     * @param name as it is exposed, without the {@code _total} that is put behind it
+     * Adds a counter, which never decreases during the life of the process.
+     * @param name the exposed name, without the {@code _total} suffix
      * @param help one sentence
      */
     public Counter counter(String name, String help) {
@@ -59,9 +57,8 @@ public final class Exposition {
     }
 
     /**
-     * Begins a metric of how many there were, and of what they come to.
-     *
-     * @param name as it is exposed, without {@code _count} and {@code _sum}
+     * Adds a summary: a count and a sum.
+     * @param name the exposed name, without {@code _count} and {@code _sum}
      * @param help one sentence
      */
     public Summary summary(String name, String help) {
@@ -70,7 +67,7 @@ public final class Exposition {
         return summary;
     }
 
-    /** All of it, as the registry of Prometheus' client takes it. */
+    /** All metrics, in the form that the Prometheus client's registry expects. */
     public MetricSnapshots snapshots() {
         return new MetricSnapshots(
                 metrics.stream()
@@ -90,9 +87,8 @@ public final class Exposition {
         }
 
         /**
-         * One series.
-         *
-         * @param labels names and values in turn
+         * Adds a series.
+         * @param labels alternating names and values
          */
         public Gauge is(double value, String... labels) {
             points.add(new GaugeDataPointSnapshot(value, Labels.of(labels), null));
@@ -121,9 +117,8 @@ public final class Exposition {
         }
 
         /**
-         * One series.
-         *
-         * @param labels names and values in turn
+         * Adds a series.
+         * @param labels alternating names and values
          */
         public Counter is(double value, String... labels) {
             points.add(new CounterDataPointSnapshot(value, Labels.of(labels), null, NOT_SAID));
@@ -152,9 +147,8 @@ public final class Exposition {
         }
 
         /**
-         * One series.
-         *
-         * @param labels names and values in turn
+         * Adds a series.
+         * @param labels alternating names and values
          */
         public Summary is(long count, double sum, String... labels) {
             points.add(

@@ -9,13 +9,15 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Brings what frameworks measure under the rules of Prometheus, which {@code promtool check
- * metrics} checks: base units, and a word of help for each name. What cannot be brought there is
- * left out.
+ * Makes framework metrics follow the Prometheus conventions that {@code promtool check metrics}
+ * enforces: base units, and help text for each name. Metrics that cannot be adapted are dropped.
  */
 public final class FrameworkNames implements MeterFilter {
 
-    /** In milliseconds and nanoseconds, and of sessions, which Taffrail does not use. */
+    /**
+     * Dropped: metrics in milliseconds or nanoseconds, and those of HTTP sessions, which Taffrail
+     * does not use.
+     */
     private static final Set<String> LEFT_OUT = Set.of("jvm.compilation.time", "process.cpu.time");
 
     private static final String LEFT_OUT_PREFIX = "tomcat.sessions.";

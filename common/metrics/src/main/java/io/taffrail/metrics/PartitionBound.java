@@ -4,13 +4,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a scrape has a series for each partition, or for each topic, or only sums.
- * Without a bound a cluster of many partitions is slower to scrape than to run, and Prometheus
- * drowns. Says so once in the log each time that it begins to cut.
+ * Limits metric cardinality: decides whether a scrape has series per partition, per topic, or only
+ * totals. Without a limit, scraping a cluster with many partitions is expensive and overloads
+ * Prometheus. Logs one warning each time the limit starts to apply.
  */
 public final class PartitionBound {
 
-    /** The label of series that stand for all partitions of a topic; no partition is called so. */
+    /**
+     * The partition label of series that aggregate a whole topic. No real partition has this label.
+     */
     public static final String ALL = "all";
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionBound.class);
@@ -20,22 +22,23 @@ public final class PartitionBound {
     private boolean hasWarned;
 
     /**
-     * @param whose names the service in the log
-     * @param partitionsMax so many partitions, and so many topics, have series of their own
+     * @param whose the service name, for the log
+     * @param partitionsMax the maximum number of partitions, or of topics, that get their own
+     * series
      */
     public PartitionBound(String whose, int partitionsMax) {
         this.whose = whose;
         this.partitionsMax = partitionsMax;
     }
 
-    /** How finely a scrape speaks. */
+    /** The granularity of a scrape. */
     public enum Detail {
         PARTITIONS,
         TOPICS,
         SUMS
     }
 
-    /** To be asked once for each scrape; any thread. */
+    /** Call once per scrape, from any thread. */
     public synchronized Detail detail(int topics, int partitions) {
         Detail detail =
                 partitions <= partitionsMax

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.management.ManagementFactory;
 
-/** The time on processors under the name and in the unit that every client library exposes. */
+/** Process CPU time, with the name and unit that all Prometheus client libraries use. */
 public final class ProcessCpu implements MeterBinder {
 
     private static final double NS_PER_S = 1e9;

@@ -28,19 +28,19 @@ public final class RequestMeters implements RequestObserver {
 
     private record Timed(Api api, Timer timer) {}
 
-    /** Told of one API. */
+    /** Receives the totals of one API. */
     @FunctionalInterface
     public interface Visitor {
 
         /**
-         * @param api its name in Kafka's protocol
-         * @param tookMs of all its requests together
+         * @param api its name in the Kafka protocol
+         * @param tookMs the total time of its requests
          */
         void visit(String api, long count, double tookMs);
     }
 
     /**
-     * @param service whose listener it is; one process may have several
+     * @param service the service that owns the listener; a process may run several
      */
     public RequestMeters(MeterRegistry registry, String service) {
         MemoryMeters.register(registry, NodeMemory.OF_PROCESS);
@@ -116,7 +116,7 @@ public final class RequestMeters implements RequestObserver {
         denied.increment();
     }
 
-    /** Tells of every API that was asked for so far. */
+    /** Visits every API that has received a request. */
     public void visit(Visitor visitor) {
         for (Timed timed : requests.values()) {
             visitor.visit(

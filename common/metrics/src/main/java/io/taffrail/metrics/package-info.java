@@ -1,7 +1,7 @@
 /**
- * What the services' metrics have in common: how series are written at a scrape, how requests are
- * timed, and which names of the frameworks are left out. Owned by no thread: a scrape reads what
- * other threads have counted. Imports Micrometer and Prometheus' model, and no service.
+ * Metrics code shared by the services: series built at scrape time, request timing, and the filter
+ * for framework metrics. A scrape reads values that other threads record. Imports Micrometer and
+ * the Prometheus model, but no service.
  */
 @NullMarked
 package io.taffrail.metrics;

@@ -15,7 +15,7 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.metrics");
 
     @Test
-    void whatAllServicesShareKnowsNoneOfThem() {
+    void sharedCodeDependsOnNoService() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

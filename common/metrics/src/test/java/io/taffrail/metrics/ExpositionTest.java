@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What is written for a scrape, as Prometheus reads it. */
+/** The output of a scrape, as Prometheus reads it. */
 class ExpositionTest {
 
     @Test
-    void seriesWithAndWithoutLabelsStandUnderOneName() throws IOException {
+    void seriesWithAndWithoutLabelsShareOneName() throws IOException {
         var exposition = new Exposition();
         exposition.counter("bytes_in", "Bytes.").is(7).is(3, "topic", "a").is(4, "topic", "b");
         assertThat(text(exposition))
@@ -29,7 +29,7 @@ class ExpositionTest {
     }
 
     @Test
-    void whatHasNoSeriesIsLeftOut() throws IOException {
+    void aMetricWithoutSeriesIsOmitted() throws IOException {
         var exposition = new Exposition();
         exposition.gauge("lag", "Of nobody.");
         exposition.summary("times", "Of nothing.");
@@ -38,7 +38,7 @@ class ExpositionTest {
     }
 
     @Test
-    void aSummaryTellsHowManyAndHowMuch() throws IOException {
+    void aSummaryHasACountAndASum() throws IOException {
         var exposition = new Exposition();
         exposition.summary("times", "Times.").is(2, 1.5, "request", "Fetch");
         assertThat(text(exposition))

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What services register once, and what is kept out of a registry. */
+/** The meters that services register once, and those that are filtered out. */
 class MetersTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -34,7 +34,7 @@ class MetersTest {
     }
 
     @Test
-    void whatPrometheusWouldNotTakeOfFrameworksIsRenamedExplainedOrLeftOut() {
+    void nonconformingFrameworkMetersAreRenamedDescribedOrOmitted() {
         registry.config().meterFilter(new FrameworkNames());
         registry.gauge("system.cpu.count", 2);
         registry.gauge("tomcat.sessions.active.max", 1);
@@ -51,7 +51,7 @@ class MetersTest {
     }
 
     @Test
-    void timeOnProcessorsIsToldInSeconds() {
+    void cpuTimeIsReportedInSeconds() {
         new ProcessCpu().bindTo(registry);
         assertThat(registry.get("process.cpu.seconds").functionCounter().count())
                 .isBetween(0.01, 100_000.0);

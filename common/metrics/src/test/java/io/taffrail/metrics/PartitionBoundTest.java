@@ -16,14 +16,14 @@ class PartitionBoundTest {
     private final PartitionBound bound = new PartitionBound("broker", 10);
 
     @Test
-    void theMorePartitionsTheLessIsSaidOfEach() {
+    void theDetailDecreasesAsPartitionsIncrease() {
         assertThat(bound.detail(10, 10)).isEqualTo(PARTITIONS);
         assertThat(bound.detail(10, 11)).isEqualTo(TOPICS);
         assertThat(bound.detail(11, 11)).isEqualTo(SUMS);
     }
 
     @Test
-    void theLogIsToldOnceEachTimeThatTheBoundIsPassed() {
+    void exceedingTheLimitIsLoggedOnceEachTime() {
         var lines = new ListAppender<ILoggingEvent>();
         var logger = (Logger) LoggerFactory.getLogger(PartitionBound.class);
         lines.start();

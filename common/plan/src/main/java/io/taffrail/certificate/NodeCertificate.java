@@ -24,11 +24,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * A certificate for a node and the authority that signed it, as PEM. Java's own keytool makes them.
- *
- * @param authority the certificate that clients trust
- * @param authorityKey signs further nodes of the cluster
- * @param node the node's key, and behind it its certificate and the authority's
+ * A node's certificate and the CA that signed it, in PEM format, generated with Java's keytool.
+ * @param authority the CA certificate that clients trust
+ * @param authorityKey signs the certificates of additional nodes
+ * @param node the node's key, followed by its certificate and the CA's
  */
 public record NodeCertificate(String authority, String authorityKey, String node) {
 
@@ -36,14 +35,14 @@ public record NodeCertificate(String authority, String authorityKey, String node
     private static final String AUTHORITY_NAME = "CN=Taffrail ";
     private static final int AUTHORITY_DAYS = 3650;
 
-    /** Browsers and Apple's clients take none that is valid for longer. */
+    /** The longest validity that browsers and Apple's clients accept. */
     private static final int NODE_DAYS = 825;
 
     private static final int LINE_LETTERS = 64;
 
     /**
-     * @param folder for a file that is deleted again
-     * @param names by which clients reach the node
+     * @param folder the directory for a temporary key store
+     * @param names the host names and addresses that clients use for the node
      */
     public static NodeCertificate make(Path folder, List<String> names)
             throws IOException, InterruptedException {

@@ -47,7 +47,7 @@ public record ConnectorSecrets(Set<String> passwords) {
     private static final Pattern URL_IN_TEXT =
             pattern("\\b[a-z][a-z0-9+:.-]{0,40}://\\S*[^\\s.,)'\"]");
 
-    /** What follows these is a secret, also if it came from a config provider. */
+    /** The text after these prefixes is a secret, even if it came from a config provider. */
     private static final Pattern SECRET_IN_TEXT =
             pattern(
                     "((?:"

@@ -77,7 +77,7 @@ class PlansTest {
         "group:other, 1=17",
         "orders:1=11, 1=11"
     })
-    void aResetWithoutASelectionMovesWhatIsCommittedOrNamed(String to, String offsets) {
+    void aResetWithoutASelectionMovesCommittedOrNamedPartitions(String to, String offsets) {
         assertThat(reset(to, null).position()).hasToString("orders@00000001:" + offsets);
     }
 

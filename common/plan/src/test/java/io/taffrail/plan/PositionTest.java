@@ -97,7 +97,7 @@ class PositionTest {
                 "+1h",
                 "2026-02-30"
             })
-    void otherTextIsNoPosition(String text) {
+    void otherTextIsNotAPosition(String text) {
         assertThat(parse(text)).isNull();
         assertThatThrownBy(() -> ResetPlan.parse(text, NOW_MS))
                 .hasMessageContaining("'" + text + "' is not a position. Use earliest");

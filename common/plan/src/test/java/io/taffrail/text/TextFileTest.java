@@ -55,7 +55,7 @@ class TextFileTest {
     }
 
     @Test
-    void marksOfConcatenatedFilesAndCtrlZAreRemoved() {
+    void byteOrderMarksOfConcatenatedFilesAndCtrlZAreRemoved() {
         assertThat(read("\uFEFF\uFEFFa\n\uFEFFb\uFEFF\n\u001a".getBytes(UTF_8)))
                 .isEqualTo("a\nb\uFEFF\n");
     }
@@ -88,7 +88,7 @@ class TextFileTest {
                 .containsAllEntriesOf(Map.of("a", "SSL", "b", "x\u00a0y,z"));
     }
 
-    /** Reads in short pieces, so that marks and characters are split. */
+    /** Reads in short pieces, so that byte-order marks and characters are split. */
     private String read(byte[] bytes) {
         var in =
                 new ByteArrayInputStream(bytes) {

@@ -16,7 +16,7 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.protocol");
 
     @Test
-    void theWireKnowsNoService() {
+    void theProtocolDependsOnNoService() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -27,7 +27,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theWireNeedsNoSpring() {
+    void theProtocolDoesNotDependOnSpring() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -49,7 +49,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void packagesOfTheWireDoNotGoInCircles() {
+    void packagesFormNoCycle() {
         slices().matching("io.taffrail.protocol.(*)..")
                 .should()
                 .beFreeOfCycles()

@@ -1,6 +1,6 @@
 package io.taffrail.service;
 
-/** Says whether HTTP clients of this process are asked who they are. */
+/** Reports whether this process authenticates its HTTP clients. */
 @FunctionalInterface
 public interface GuardedHttp {
     boolean isGuarded();

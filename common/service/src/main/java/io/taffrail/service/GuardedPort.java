@@ -8,17 +8,17 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * The HTTP port of a process that is a controller or a broker alone. Where a gateway is in the
- * process, it asks its clients itself.
+ * Secures the HTTP port of a process that runs only a controller or a broker. A process with a
+ * gateway uses the gateway's authentication.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(HttpTlsConfiguration.class)
 public class GuardedPort {
 
-    /** The setting of gateways; variables that all nodes have in common may contain it. */
+    /** The gateway's setting, which may be among the environment variables that all nodes share. */
     private static final String MODE = "taffrail.gateway.sign-in.mode";
 
-    /** Spring registers a filter for every path. */
+    /** Spring registers a filter bean for all paths. */
     @Bean
     PortGuard portGuard(PortUsers users, NodeTrust trust, Environment environment) {
         boolean isRequired = environment.getProperty(MODE, "auto").equalsIgnoreCase("required");

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
 
-/** What a process's HTTP port trusts: certificates and proxies. */
+/** The certificates and trusted proxies of a process's HTTP port. */
 @Configuration(proxyBeanMethods = false)
 @PropertySource("classpath:io/taffrail/service/http-tls.properties")
 @EnableConfigurationProperties(SecurityProperties.class)

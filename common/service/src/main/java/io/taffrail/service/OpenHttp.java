@@ -7,12 +7,12 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 
-/** Says once that a process serves HTTP to the network, without authentication. */
+/** Warns at startup if a process serves HTTP to the network without authentication. */
 final class OpenHttp implements ApplicationListener<ApplicationReadyEvent> {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenHttp.class);
 
-    /** Without an address Spring's web server listens on all of them. */
+    /** Spring's web server listens on all interfaces if no address is set. */
     private static final String ANY = "0.0.0.0";
 
     private static final String ALLOWS =

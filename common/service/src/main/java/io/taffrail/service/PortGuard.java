@@ -25,8 +25,9 @@ import org.springframework.security.web.authentication.www.BasicAuthenticationCo
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Asks who reads the metrics and the metadata of a node, where gateways ask their clients: the same
- * users, who need the same right to the cluster. Health is free, since probes have no password.
+ * Authenticates requests for a node's metrics and metadata if gateways authenticate their clients.
+ * The same users and cluster permissions apply. Health checks are exempt, because probes have no
+ * credentials.
  */
 final class PortGuard extends HttpFilter implements GuardedHttp {
     private static final long serialVersionUID = 1L;
@@ -34,7 +35,7 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
     private static final String HEALTH = "/actuator/health";
     private static final String SETTINGS = "/controller/v1/configs";
 
-    /** Where the container goes with what has failed. Who asks for it has found nothing. */
+    /** The container's error page. A direct request for it gets a 404. */
     private static final String ERRORS = "/error";
 
     private final transient PortUsers users;
@@ -43,8 +44,8 @@ final class PortGuard extends HttpFilter implements GuardedHttp {
     private final transient ClusterCredentials credentials;
 
     /**
-     * @param isRequired whether clients sign in without an authorizer too
-     * @param isTransition whether those who show nothing may still read everything
+     * @param isRequired whether clients must authenticate even without an authorizer
+     * @param isTransition whether requests without credentials may still read everything
      */
     PortGuard(PortUsers users, boolean isRequired, boolean isTransition, Clock clock) {
         this.users = users;

@@ -7,10 +7,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Whom a controller or a broker in a process of its own knows at its HTTP port.
- *
- * @param image the metadata as the process knows them now; users and ACLs are in them
- * @param settings the settings in the process's properties file, in Kafka's names
+ * The users and ACLs for the HTTP port of a controller or broker that runs in its own process.
+ * @param image the process's current metadata, which contains the users and ACLs
+ * @param settings the settings in the process's properties file, with Kafka's names
  */
 public record PortUsers(Supplier<MetadataImage> image, Map<String, String> settings) {
 

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What is there once in a process, however many services it runs; each of them imports it. */
+/** Beans that exist once per process, however many services it runs. Each service imports it. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ScrapeProperties.class)
 public class ScrapeConfiguration {

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What the services of a process know about other nodes; each of them imports it. */
+/** Configures how the services of a process authenticate other nodes. Each service imports it. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SecurityProperties.class)
 public class SecurityConfiguration {
@@ -26,7 +26,7 @@ public class SecurityConfiguration {
                 properties.transition());
     }
 
-    /** Without making it, since it needs what is being made here. */
+    /** Does not instantiate the bean, because it depends on the one that is being created. */
     private static boolean has(ListableBeanFactory services, Class<?> type) {
         return services.getBeanNamesForType(type, true, false).length > 0;
     }

@@ -16,15 +16,15 @@ import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.core.Ordered;
 
 /**
- * The certificates of HTTP. Those that {@code server.ssl} names go into a bundle of Spring's, which
- * reads them again when their files change.
+ * The HTTP server's certificates. Those that {@code server.ssl} names are put into a Spring SSL
+ * bundle, which reloads them when their files change.
  */
 public final class WebServerTls
         implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServerTls.class);
 
-    /** It stands in {@code http-tls.properties}. */
+    /** Defined in {@code http-tls.properties}. */
     private static final String BUNDLE = "taffrail-http";
 
     private final ServerProperties server;
@@ -35,7 +35,7 @@ public final class WebServerTls
         this.bundles = bundles;
     }
 
-    /** After Spring has passed the settings on. */
+    /** Runs after Spring has applied its own settings. */
     @Override
     public int getOrder() {
         return LOWEST_PRECEDENCE;

@@ -24,7 +24,7 @@ import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
-/** What a controller or a broker by itself tells whom over HTTP. */
+/** Authorization on the HTTP port of a standalone controller or broker. */
 class PortGuardTest {
 
     private static final String METRICS = "/actuator/prometheus";
@@ -33,7 +33,7 @@ class PortGuardTest {
             Map.of(AccessConfigs.AUTHORIZER_CLASS_NAME, AccessConfigs.STANDARD_AUTHORIZER);
     private static final KeyText KEY = KeyText.make(new Random(1));
 
-    /** Prometheus may describe the cluster, and eve has nothing but a password. */
+    /** The user prometheus may describe the cluster, and eve has only a password. */
     private static final MetadataImage USERS =
             MetadataImage.EMPTY
                     .evolve(password("prometheus"), 1)
@@ -82,7 +82,7 @@ class PortGuardTest {
     }
 
     @Test
-    void whereNoOneIsAskedEverythingIsFreeAsBefore() throws Exception {
+    void withoutAuthenticationEverythingIsOpen() throws Exception {
         PortGuard guard = guard(Map.of(), false, false);
 
         assertThat(get(guard, METRICS).getStatus()).isEqualTo(200);
@@ -126,7 +126,7 @@ class PortGuardTest {
     }
 
     @Test
-    void aClusterThatChangesOverStillTakesThoseWhoShowNothing() throws Exception {
+    void transitionModeAcceptsClientsWithoutCredentials() throws Exception {
         PortGuard guard = guard(AUTHORIZER, false, true);
 
         assertThat(get(guard, METRICS).getStatus()).isEqualTo(200);
@@ -135,7 +135,7 @@ class PortGuardTest {
     }
 
     @Test
-    void passwordsCanBeAskedForWithoutAnAuthorizer() throws Exception {
+    void passwordsCanBeRequiredWithoutAnAuthorizer() throws Exception {
         PortGuard guard = guard(Map.of(), true, false);
 
         assertThat(get(guard, METRICS).getStatus()).isEqualTo(401);

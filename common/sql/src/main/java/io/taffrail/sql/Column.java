@@ -23,7 +23,7 @@ record Column(String name, String suffix, ValueType type, Place place, List<Stri
         FIELD,
         HEADERS,
         VALUE,
-        /** The engine counts rows, and wants no values. */
+        /** A placeholder for when the engine only counts rows and needs no values. */
         NOWHERE
     }
 
@@ -43,7 +43,7 @@ record Column(String name, String suffix, ValueType type, Place place, List<Stri
         };
     }
 
-    /** How the view of the topic takes it from the table function. */
+    /** The expression with which the topic's view selects the column from the table function. */
     String expression() {
         String quoted = Names.quoted(name + suffix);
         if (vectorType() != DuckDBColumnType.VARCHAR || type.equals(ValueType.TEXT)) {

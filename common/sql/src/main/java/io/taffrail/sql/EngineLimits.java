@@ -3,11 +3,10 @@ package io.taffrail.sql;
 import java.nio.file.Path;
 
 /**
- * What a statement may take.
- *
- * @param memoryBytes for what the engine keeps; the records that are being read come on top
- * @param threads that read and compute
- * @param spill the folder for what does not fit into the memory; with an empty path the statement
- *     fails
+ * A statement's resource limits.
+ * @param memoryBytes the engine's memory limit, excluding the records that are being read
+ * @param threads the number of threads that read and compute
+ * @param spill the directory for data that does not fit into memory; with an empty path the
+ * statement fails instead
  */
 public record EngineLimits(long memoryBytes, int threads, Path spill) {}

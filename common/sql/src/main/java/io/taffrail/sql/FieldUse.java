@@ -60,7 +60,7 @@ final class FieldUse {
         return name;
     }
 
-    /** One that is not {@link #isNamed} if the statement does not name that field. */
+    /** The use of a field. It is not {@link #isNamed} if the statement does not name that field. */
     FieldUse field(String field) {
         FieldUse known = fields.get(field);
         return known == null ? new FieldUse(field) : known;

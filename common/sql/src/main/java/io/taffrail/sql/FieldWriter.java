@@ -16,15 +16,15 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * Writes the fields of values into their columns. It parses a value only as far as is needed to
- * find them, unless the value must be resolved against the newest schema. For one thread.
+ * Writes the fields of record values into their columns. It parses a value only as far as is needed
+ * to find them, unless the value must be resolved against the newest schema. Not thread-safe.
  */
 final class FieldWriter {
 
     private static final int UNUSED = -1;
     private static final int NAMES_MAX = 10_000;
 
-    /** An integer of up to so many characters is exact as a double. */
+    /** An integer of up to this many characters is exact as a double. */
     private static final int EXACT_CHARS = 15;
 
     private final TopicTable table;
@@ -44,14 +44,15 @@ final class FieldWriter {
     /** Of a scan's writers, only the first counts records. */
     private final boolean isFirst;
 
-    /** Of the last record, since records that follow each other mostly have the same schema. */
+    /** The schema of the last record, cached because consecutive records usually share it. */
     private @Nullable String description;
 
     private ValueType written = ValueType.ANY;
     private boolean needsResolution;
 
     /**
-     * @param suffix of the columns to write, since a field is parsed once for each of its copies
+     * @param suffix the suffix of the columns to write, since a field is parsed once for each of
+     * its copies
      */
     FieldWriter(TopicTable table, List<Column> columns, String suffix, Vectors vectors) {
         this.table = table;
@@ -156,7 +157,7 @@ final class FieldWriter {
         }
     }
 
-    /** Also warns of a name that a column has in another case. */
+    /** Also warns about a name that differs from a column's only in case. */
     private int vectorOf(String name) {
         Integer vector = byName.get(name);
         if (vector != null) {

@@ -3,7 +3,7 @@ package io.taffrail.sql;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** A value that is JSON; it is written as it is, with all digits of its numbers. */
+/** A raw JSON value. It is written unchanged, so its numbers keep all their digits. */
 public record JsonText(String text) {
 
     @JsonValue

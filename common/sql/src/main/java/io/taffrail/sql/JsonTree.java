@@ -47,7 +47,10 @@ final class JsonTree {
         }
     }
 
-    /** The value that begins at the current token. Of a repeated field, the first counts. */
+    /**
+     * The value that begins at the current token. If a field is repeated, the first occurrence
+     * wins.
+     */
     static @Nullable Object read(JsonParser json) {
         return switch (json.currentToken()) {
             case START_OBJECT -> {

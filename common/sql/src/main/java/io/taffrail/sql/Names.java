@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** How SQL writes the names of topics and columns; it does not tell upper from lower case. */
+/** Quotes and matches the names of topics and columns. SQL identifiers are case-insensitive. */
 final class Names {
 
     private static final Pattern OFFSET =
@@ -24,14 +24,14 @@ final class Names {
                 && StandardCharsets.UTF_8.newEncoder().canEncode(field);
     }
 
-    /** The topic that a statement means. */
+    /** The topic that a name in a statement refers to. */
     static Optional<String> find(String wanted, Set<String> topics) {
         return topics.contains(wanted)
                 ? Optional.of(wanted)
                 : topics.stream().filter(wanted::equalsIgnoreCase).findFirst();
     }
 
-    /** What may be wrong with the names in a statement that was not understood, or nothing. */
+    /** A hint about quoting names for a statement that failed, or the empty string. */
     static String hint(String statement, String message, Set<String> topics) {
         if (message.contains("syntax error") && OFFSET.matcher(statement).find()) {
             return "\nQuote the column as \"offset\": it is a reserved word in SQL";

@@ -5,7 +5,7 @@ import java.util.List;
 /** One thread's part of a scan. */
 public interface RecordReader extends AutoCloseable {
 
-    /** The next records; none at the end. */
+    /** The next records; empty at the end. */
     List<TopicRecord> next();
 
     @Override

@@ -12,8 +12,8 @@ import org.duckdb.DuckDBTableFunctionInitInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The function from which the engine takes records while it computes, a vector at a time. So a
- * topic is never in memory as a whole. The engine's threads call it.
+ * The table function from which the engine pulls records, one vector at a time, so that a topic is
+ * never entirely in memory. Called by the engine's threads.
  */
 final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan, TableScan.Part> {
 
@@ -30,7 +30,7 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
         this.threads = threads;
     }
 
-    /** How a view calls the function for this topic. */
+    /** The function call that a view uses for this topic. */
     String call(TopicTable table) {
         tables.add(table);
         return NAME + "(" + (tables.size() - 1) + ")";
@@ -40,12 +40,12 @@ final class RecordsFunction implements DuckDBTableFunction<TopicTable, TableScan
         return tables;
     }
 
-    /** Hands over no more records, from another thread. */
+    /** Stops supplying records. Called from another thread. */
     void stop() {
         isStopped = true;
     }
 
-    /** Why records could not be read; the engine only has its text. */
+    /** The exception that a reader threw. The engine keeps only its message. */
     @Nullable RuntimeException failure() {
         return failure;
     }

@@ -111,7 +111,7 @@ final class References {
         }
     }
 
-    /** A JSON operator on an alias reads what the alias stands for. */
+    /** A JSON operator on an alias applies to the alias's definition. */
     private void followDefinitions() {
         Set<String> followed = new HashSet<>();
         for (int i = 0; i < all.size(); i++) {

@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the answer to a statement, row by row. */
+/** Receives the result of a statement, row by row. */
 public interface ResultSink {
 
     /**
-     * A column of the answer.
-     *
+     * A column of the result.
      * @param type as the engine names it, such as {@code BIGINT}
      */
     record ResultColumn(String name, String type) {
@@ -27,7 +26,7 @@ public interface ResultSink {
 
     /**
      * @param cells numbers, booleans, text, {@link JsonText}, lists and maps of these, or null
-     * @return false when no more rows are wanted
+     * @return false to stop receiving rows
      */
     boolean row(List<@Nullable Object> cells);
 }

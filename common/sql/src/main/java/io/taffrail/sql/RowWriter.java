@@ -10,7 +10,7 @@ import org.duckdb.DuckDBDataChunkWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes the columns that a statement uses into the engine's vectors. For one thread. */
+/** Writes the columns that a statement uses into the engine's vectors. Not thread-safe. */
 final class RowWriter {
 
     private final List<Column> columns;
@@ -64,7 +64,7 @@ final class RowWriter {
         vectors.end(rows);
     }
 
-    /** An object; a name that comes more than once has a list. */
+    /** The headers as a JSON object. A repeated name maps to an array. */
     private static byte @Nullable [] json(List<TopicRecord.Header> headers) {
         if (headers.isEmpty()) {
             return null;

@@ -18,7 +18,7 @@ final class Scalars {
 
     static final Set<String> NON_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
-    /** A double holds every number of so many digits. */
+    /** A double represents every number with up to this many digits. */
     private static final int DOUBLE_DIGITS = 15;
 
     private static final int LONG_DIGITS = 18;

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the newest schema and a sample of records show of one field. The schema comes first; the
- * sample adds what it leaves open. {@link TypeChoice} derives the field's type from it.
+ * What the newest schema and a sample of records reveal about one field. The schema takes
+ * precedence; the sample fills in what it leaves open. {@link TypeChoice} derives the field's type
+ * from it.
  *
  * <p>DuckDB's own inference is not available here: {@code read_json} reads only files, and {@code
  * json_group_structure} detects neither times nor maps.
@@ -27,7 +28,7 @@ final class Shape {
     /** Deeper values stay JSON. */
     private static final int DEPTH_MAX = 16;
 
-    /** An object with more fields has names that are data. */
+    /** In an object with more fields, the names are data rather than structure. */
     private static final int FIELDS_MAX = 1_000;
 
     private final int depth;
@@ -41,7 +42,7 @@ final class Shape {
     @Nullable Scalar scalar;
     boolean hasMixedScalars;
 
-    /** The type that the numbers and strings have by their look alone. */
+    /** The type inferred from the numbers and strings alone, without a schema. */
     @Nullable Scalar apparent;
 
     boolean hasLongInteger;
@@ -245,7 +246,7 @@ final class Shape {
         }
     }
 
-    /** How many of scalar, object, list and map its values are. */
+    /** How many kinds of value it has, out of scalar, object, list and map. */
     long kinds() {
         return Stream.of(scalar, fields, items, mapValues).filter(Objects::nonNull).count();
     }

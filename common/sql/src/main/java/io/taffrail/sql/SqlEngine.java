@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Answers a statement over topics with DuckDB, in this process. Topics become views when the engine
- * says that it lacks a table. It can read topics and nothing else: no files, no network, no
- * extensions and no settings.
+ * Runs a statement over topics with DuckDB, in this process. A topic becomes a view when the engine
+ * reports it as a missing table. A statement can access only topics: no files, network, extensions
+ * or settings.
  */
 public final class SqlEngine implements AutoCloseable {
 
@@ -30,7 +30,7 @@ public final class SqlEngine implements AutoCloseable {
     private volatile boolean isCancelled;
 
     /**
-     * @throws SqlFailure where DuckDB does not run
+     * @throws SqlFailure if DuckDB cannot run on this platform
      */
     public SqlEngine(Topics topics, EngineLimits limits) {
         this.topics = topics;
@@ -56,7 +56,7 @@ public final class SqlEngine implements AutoCloseable {
         // Several threads can then read, and results need not wait for each other.
         settings.setProperty("preserve_insertion_order", "false");
         settings.setProperty("jdbc_stream_results", "true");
-        // From the start on: the engine then excepts the folder above.
+        // Set at startup, so that the engine exempts the temporary directory above.
         settings.setProperty("enable_external_access", "false");
         settings.setProperty("autoinstall_known_extensions", "false");
         settings.setProperty("autoload_known_extensions", "false");
@@ -70,7 +70,7 @@ public final class SqlEngine implements AutoCloseable {
                     .withFunction(records)
                     .register(opened);
             statement.execute("SET TimeZone = 'UTC'");
-            // Of vectors that wait to be read it counts the places, and not the texts.
+            // The engine counts the slots of buffered vectors, but not the size of their strings.
             statement.execute("SET streaming_buffer_size = '1KB'");
             statement.execute("SET lock_configuration = true");
             return opened;
@@ -81,10 +81,9 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /**
-     * Runs one statement, and ends early when the sink wants no more.
-     *
-     * @throws SqlFailure when it cannot be answered
-     * @throws RuntimeException what a reader of records threw
+     * Runs one statement, and stops early if the sink wants no more rows.
+     * @throws SqlFailure if the statement fails
+     * @throws RuntimeException whatever a record reader threw
      */
     public void run(String statement, ResultSink sink) {
         try {
@@ -116,7 +115,7 @@ public final class SqlEngine implements AutoCloseable {
         }
     }
 
-    /** Ends the statement that runs, from another thread. */
+    /** Cancels the running statement. Called from another thread. */
     public void cancel() {
         isCancelled = true;
         records.stop();
@@ -125,7 +124,7 @@ public final class SqlEngine implements AutoCloseable {
             try {
                 now.cancel();
             } catch (SQLException e) {
-                // It has ended by itself.
+                // It has already finished.
                 return;
             }
         }

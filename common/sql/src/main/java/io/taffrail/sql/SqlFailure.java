@@ -1,10 +1,10 @@
 package io.taffrail.sql;
 
-/** A statement that cannot be answered; the message is for the one who wrote it. */
+/** A statement failed. The message is for the user who wrote it. */
 public final class SqlFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** How the message begins when the statement needs more memory than it may take. */
+    /** The start of the message when a statement exceeds its memory limit. */
     public static final String OUT_OF_MEMORY = "Out of Memory Error";
 
     public SqlFailure(String message) {

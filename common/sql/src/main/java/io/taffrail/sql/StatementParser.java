@@ -44,10 +44,9 @@ record StatementParser(Connection engine) {
             JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
 
     /**
-     * The statement as a tree.
-     *
-     * @throws SqlFailure when there is not exactly one, or when it would do more than read
-     * @throws SQLException when it is not understood
+     * The statement's parse tree.
+     * @throws SqlFailure if there is not exactly one statement, or it is not read-only
+     * @throws SQLException if it cannot be parsed
      */
     JsonNode parse(String statement) throws SQLException {
         Matcher explain = EXPLAIN.matcher(statement);
@@ -59,7 +58,7 @@ record StatementParser(Connection engine) {
         }
         JsonNode tree = tree(statement);
         if (isOther(tree)) {
-            // DESCRIBE, SHOW and SUMMARIZE are queries where a table may stand.
+            // DESCRIBE, SHOW and SUMMARIZE parse as queries in the position of a table.
             JsonNode asTable = tree("FROM (" + END.matcher(statement).replaceFirst("") + "\n)");
             tree = asTable.path("error").asBoolean(true) ? tree : asTable;
         }
@@ -150,7 +149,7 @@ record StatementParser(Connection engine) {
         return text;
     }
 
-    /** Whether it was understood, and is no query. */
+    /** Whether the statement parses, but is not a query. */
     private static boolean isOther(JsonNode tree) {
         return tree.path("error").asBoolean(false)
                 && !tree.path("error_type").asString("").equals("parser");
@@ -166,7 +165,7 @@ record StatementParser(Connection engine) {
         }
     }
 
-    /** The only cell of an answer as text. */
+    /** Runs a query and returns its only cell as text. */
     String ask(String question, String parameter) throws SQLException {
         try (PreparedStatement asked = engine.prepareStatement(question)) {
             asked.setString(1, parameter);

@@ -101,7 +101,7 @@ record TableColumns(List<Column> all, List<FieldUse> retypable) {
                         .formatted(column.name(), field);
     }
 
-    /** What stands between SELECT and FROM in the view of the topic. */
+    /** The select list of the topic's view. */
     String expressions() {
         return all.stream().map(Column::expression).collect(Collectors.joining(", "));
     }

@@ -7,18 +7,17 @@ import org.duckdb.DuckDBTableFunctionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of a topic.
- *
+ * One scan of a topic.
  * @param used the columns that the statement needs, in the order of the engine's vectors
  */
 record TableScan(TopicTable table, List<Column> used, Supplier<RecordReader> readers) {
 
-    /** What a thread of the scan has; the engine closes it, also when the statement fails. */
+    /** The state of one thread of the scan. The engine closes it even if the statement fails. */
     static final class Part implements DuckDBTableFunctionState {
 
         /**
-         * Of the records in a vector. The engine copies their texts several times, with other
-         * limits than for the rest of its memory.
+         * The size limit for the records in one vector. The engine copies their strings several
+         * times, under different limits than the rest of its memory.
          */
         private static final int BYTES_MAX = 1 << 19;
 
@@ -29,8 +28,7 @@ record TableScan(TopicTable table, List<Column> used, Supplier<RecordReader> rea
 
         /**
          * Fills the engine's vectors with the next records.
-         *
-         * @return how many there are; 0 at the end
+         * @return the number of records; 0 at the end
          */
         int fill(TableScan scan, DuckDBDataChunkWriter chunk) {
             RecordReader from = reader == null ? scan.readers.get() : reader;
@@ -43,7 +41,7 @@ record TableScan(TopicTable table, List<Column> used, Supplier<RecordReader> rea
             while (count < chunk.capacity() && bytes < BYTES_MAX) {
                 if (next == records.size()) {
                     if (count > 0) {
-                        // What is there goes on at once.
+                        // Return the available records without waiting for more.
                         break;
                     }
                     records = from.next();

@@ -13,16 +13,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Finds the time before which a statement wants no records of a topic, such as in {@code WHERE
- * timestamp > now() - INTERVAL 1 HOUR}. The engine's functions do not learn of conditions, so that
- * it would read the whole topic. Only a bound that certainly holds is used; the engine checks every
- * record again.
+ * Finds a statement's lower bound on a topic's timestamps, as in {@code WHERE timestamp > now() -
+ * INTERVAL 1 HOUR}. The engine does not push filters down to table functions, so it would otherwise
+ * read the whole topic. Only a bound that certainly holds is used, and the engine still checks
+ * every record.
  */
 record TimeBound(StatementParser parser, JsonNode statement) {
 
     private static final String TIME = "timestamp";
 
-    /** These mean the same each time within a statement, or a moment later. */
+    /** Functions whose result is stable within a statement, and nearly the same a moment later. */
     private static final Set<String> STEADY =
             Set.of(
                     "-",
@@ -48,12 +48,12 @@ record TimeBound(StatementParser parser, JsonNode statement) {
     OptionalLong of(String topic) throws SQLException {
         long uses = tables(statement).filter(table -> isNamed(table, topic)).count();
         if (uses != 1 || hasHiddenQuery(statement)) {
-            // What one use does not want, another may.
+            // Another use of the table may need the records that this one excludes.
             return OptionalLong.empty();
         }
         for (JsonNode query : statement.findParents("where_clause")) {
             JsonNode from = query.path("from_table");
-            // With other names for the columns, the time may be called otherwise.
+            // With column aliases, the timestamp column may have another name.
             if (isNamed(from, topic)
                     && from.path("column_name_alias").isEmpty()
                     && !isSampled(query)) {
@@ -87,7 +87,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
         return table.path("table_name").asString("").equalsIgnoreCase(topic);
     }
 
-    /** Those that must all hold. */
+    /** The conjuncts of a condition. */
     private static List<JsonNode> conditions(JsonNode where) {
         if (!where.path("type").asString("").equals("CONJUNCTION_AND")) {
             return List.of(where);
@@ -97,7 +97,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
         return all;
     }
 
-    /** What the time must be above, or a missing node. */
+    /** The expression that the timestamp must exceed, or a missing node. */
     private static JsonNode lowerBound(JsonNode condition, JsonNode table) {
         JsonNode none = condition.path("");
         return switch (condition.path("type").asString("")) {
@@ -134,7 +134,10 @@ record TimeBound(StatementParser parser, JsonNode statement) {
                                         || name.startsWith("to_") && !name.equals("to_json"));
     }
 
-    /** The engine computes the time, in the place of what another statement selects. */
+    /**
+     * Has the engine evaluate the expression, by substituting it into the select list of another
+     * statement.
+     */
     private OptionalLong evaluate(JsonNode expression) throws SQLException {
         JsonNode one =
                 JsonMapper.shared()
@@ -153,7 +156,7 @@ record TimeBound(StatementParser parser, JsonNode statement) {
                                             + ") AS t(bound) WHERE ?::VARCHAR = ''",
                                     "")));
         } catch (SQLException | NumberFormatException e) {
-            // It is no time, which the engine will say better.
+            // The expression is not a time. The engine reports that with a better message.
             return OptionalLong.empty();
         }
     }

@@ -7,17 +7,15 @@ import org.jspecify.annotations.Nullable;
 /** The records of a topic between two offsets of each partition. */
 public interface TopicLog {
 
-    /** Some of the newest records of the topic, which show what columns it has. */
+    /** A sample of the topic's newest records, from which its columns are inferred. */
     List<TopicRecord> newest();
 
     /** The description of the newest schema of the topic's values, or null if it has none. */
     @Nullable String valueType();
 
-    /** How many records there are about. */
+    /** The approximate number of records. */
     long records();
 
-    /**
-     * Reads all of them once. Several threads do so together, and each takes a reader of its own.
-     */
+    /** Reads all records once. Several threads share the scan, each with its own reader. */
     Supplier<RecordReader> scan(RecordParts parts);
 }

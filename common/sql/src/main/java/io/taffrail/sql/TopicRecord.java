@@ -4,11 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record with what a table shows of it.
- *
- * @param timestampMs since 1970, or less than 0 for none
- * @param key as text or JSON where it has a schema, otherwise as it is stored
- * @param value the same
+ * A record as a table shows it.
+ * @param timestampMs epoch milliseconds, or negative for none
+ * @param key as text or JSON if it has a schema, otherwise the stored bytes
+ * @param value in the same form as the key
  * @param valueType the description of the schema that decoded the value, or null
  */
 public record TopicRecord(
@@ -25,7 +24,7 @@ public record TopicRecord(
     /** A header of a record. */
     public record Header(String name, byte @Nullable [] value) {}
 
-    /** About how much memory it takes. */
+    /** The approximate memory size. */
     public long bytes() {
         long bytes = OWN_BYTES + length(key) + length(value);
         for (Header header : headers) {

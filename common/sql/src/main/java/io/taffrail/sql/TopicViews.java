@@ -23,7 +23,10 @@ import tools.jackson.databind.JsonNode;
 /** Creates a view for each topic that one statement names, when the engine reports it missing. */
 final class TopicViews {
 
-    /** How the engine names what it lacks; a name like that of a file is one to it. */
+    /**
+     * The engine's errors for a missing table. It treats a name that looks like a file name as a
+     * file.
+     */
     private static final Pattern MISSING =
             Pattern.compile(
                     "Table with name \"?(.+?)\"? does not exist"
@@ -157,7 +160,7 @@ final class TopicViews {
         return attempts;
     }
 
-    /** Each table that the engine lacks is a topic, or a mistake. */
+    /** Each table that the engine reports missing is either a topic or a mistake. */
     private List<ResultColumn> describe(String statement) throws SQLException {
         while (true) {
             try (PreparedStatement prepared = engine.prepareStatement(statement)) {
@@ -185,7 +188,7 @@ final class TopicViews {
         }
     }
 
-    /** Topics may differ in upper and lower case only, and tables cannot. */
+    /** Topic names may differ only in case, but table names cannot. */
     private static void requireOneSpelling(String table, JsonNode tree) {
         for (String other : tree.findValuesAsString("table_name")) {
             if (other.equalsIgnoreCase(table) && !other.equals(table)) {

@@ -3,26 +3,22 @@ package io.taffrail.sql;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** The topics of a cluster, as far as the one who asks may read them. */
+/** The topics of a cluster that the caller may read. */
 public interface Topics {
 
-    /** The names of all. */
     Set<String> names();
 
     /**
-     * Called for a name that is none of these, before the statement fails.
-     *
-     * @throws RuntimeException when there may be such a topic, and another reason why it is not
-     *     read
+     * Called for an unknown name, before the statement fails.
+     * @throws RuntimeException if the topic may exist, but cannot be read for another reason
      */
     default void onUnknown(String name) {}
 
     /**
-     * The records that the topic has now.
-     *
+     * The topic's current records.
      * @param topic one of {@link #names}
-     * @param sinceMs records from before this time may be left out: the statement does not want
-     *     them
+     * @param sinceMs records before this time may be omitted, because the statement filters them
+     * out
      */
     TopicLog open(String topic, OptionalLong sinceMs);
 }

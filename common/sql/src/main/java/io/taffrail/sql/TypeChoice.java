@@ -50,7 +50,7 @@ final class TypeChoice {
         return retypable;
     }
 
-    /** What a statement that reads the column should know. */
+    /** Warnings for a statement that reads the column. */
     List<String> warnings() {
         return warnings;
     }

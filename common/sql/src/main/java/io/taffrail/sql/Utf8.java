@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes as the engine takes text: without a check it would believe that they are UTF-8. */
+/** Converts bytes to valid text for the engine, which assumes UTF-8 without checking. */
 final class Utf8 {
 
     private Utf8() {}
 
-    /** The bytes themselves, or {@code {"base64":"…"}} when they are no text. */
+    /** The bytes themselves, or {@code {"base64":"…"}} if they are not valid UTF-8. */
     static byte @Nullable [] text(byte @Nullable [] bytes) {
         if (bytes == null || isAscii(bytes) || isText(bytes)) {
             return bytes;

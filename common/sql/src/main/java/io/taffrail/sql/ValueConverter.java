@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Converts a field to text that DuckDB casts to its column's type, because the driver's table
  * functions cannot return nested types. A part that does not match becomes null and is counted, so
- * the cast cannot fail. For one thread.
+ * the cast cannot fail. Not thread-safe.
  */
 final class ValueConverter {
 

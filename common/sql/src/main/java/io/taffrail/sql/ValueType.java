@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The type of a value, as a schema declares it or as a column has it. */
 sealed interface ValueType {
 
-    /** Of a value about which no schema says anything. */
+    /** The type of a value that no schema describes. */
     Scalar ANY = Scalar.of(Kind.ANY);
 
     Scalar JSON = Scalar.of(Kind.JSON);
@@ -85,7 +85,7 @@ sealed interface ValueType {
             return values == null || values.test(value);
         }
 
-        /** As a column has it. */
+        /** The type without restrictions on its values, as a column has it. */
         Scalar withAllValues() {
             return new Scalar(kind, precision, scale, perSecond, null, null, null);
         }

@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** What a result does not show of a topic's values. All threads of a scan add to it. */
+/**
+ * Warnings about what a result omits or changes of a topic's values. All threads of a scan add to
+ * it.
+ */
 final class Warnings {
 
     private static final int LINES_MAX = 20;

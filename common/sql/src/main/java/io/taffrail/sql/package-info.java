@@ -1,6 +1,6 @@
 /**
- * Statements in SQL over the records of topics. An engine is made for one statement and used by one
- * thread; it reads records on threads of its own, through {@link io.taffrail.sql.Topics}.
+ * SQL queries over the records of topics. An engine is created for one statement and used by one
+ * thread. It reads records on its own threads, through {@link io.taffrail.sql.Topics}.
  */
 @NullMarked
 package io.taffrail.sql;

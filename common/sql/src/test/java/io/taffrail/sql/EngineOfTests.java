@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs statements as tests want them: in this process, without a folder. */
+/** Runs statements for tests: in this process, without a spill directory. */
 final class EngineOfTests {
 
     private EngineOfTests() {}

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Topics whose records are lists, or are made while they are read. */
+/** Topics whose records are lists, or are generated while they are read. */
 public final class MemoryTopics implements Topics {
 
     static final long TIME_MS = 1_767_225_600_000L;
@@ -23,10 +23,10 @@ public final class MemoryTopics implements Topics {
     private final Map<String, Supplier<Stream<TopicRecord>>> generated = new TreeMap<>();
     private final Map<String, String> types = new HashMap<>();
 
-    /** The times before which statements wanted no records, by topic. */
+    /** The lower timestamp limit that statements requested, by topic. */
     final Map<String, OptionalLong> opened = new HashMap<>();
 
-    /** The parts of the records that the last scan wanted, by topic. */
+    /** The record parts that the last scan requested, by topic. */
     final Map<String, RecordParts> scanned = new HashMap<>();
 
     /** Some orders, and topics whose names or values are special. */
@@ -75,7 +75,7 @@ public final class MemoryTopics implements Topics {
         return this;
     }
 
-    /** Gives the topic, and the records that are added to it, the description of a schema. */
+    /** Sets the schema description of the topic and of the records that are added to it. */
     public MemoryTopics withType(String topic, String description) {
         types.put(topic, description);
         return this;
@@ -122,7 +122,7 @@ public final class MemoryTopics implements Topics {
         };
     }
 
-    /** All parts of a scan take from the same records. */
+    /** All readers of a scan share the same records. */
     private record Part(Iterator<TopicRecord> left) implements RecordReader {
 
         @Override

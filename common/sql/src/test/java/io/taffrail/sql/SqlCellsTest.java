@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 
-/** Cells are what the engine computed. */
+/** Cells have exactly the values that the engine computed. */
 class SqlCellsTest {
 
     @Test

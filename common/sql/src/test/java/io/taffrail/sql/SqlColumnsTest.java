@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What the columns of a topic are, and what stands in them. */
+/** The columns of a topic and their contents. */
 class SqlColumnsTest {
 
     private final MemoryTopics topics = MemoryTopics.ofShop();
 
     @Test
-    void membersOfJsonAreColumns() {
+    void jsonFieldsAreColumns() {
         assertThat(rows("SELECT customer, sum(total) FROM orders GROUP BY 1 ORDER BY 1"))
                 .containsExactly(List.of("ada", 15.5), List.of("bob", 7.0));
         assertThat(rows("DESCRIBE orders"))
@@ -33,7 +33,7 @@ class SqlColumnsTest {
     }
 
     @Test
-    void everyRecordHasItsPlaceItsTimeItsKeyAndItsHeaders() {
+    void everyRecordHasItsPositionTimestampKeyAndHeaders() {
         topics.withRecord(
                 "sent",
                 "k",
@@ -58,7 +58,7 @@ class SqlColumnsTest {
     }
 
     @Test
-    void aMemberWithTheNameOfAColumnIsFoundInTheValue() {
+    void aFieldWithTheNameOfAColumnIsFoundInTheValue() {
         topics.with("clash", "{\"Offset\":\"mine\",\"id\":1,\"ID\":2}");
 
         assertThat(rows("SELECT \"offset\", value.Offset, id, value.ID FROM clash"))
@@ -74,7 +74,7 @@ class SqlColumnsTest {
     }
 
     @Test
-    void whatDoesNotFitItsColumnIsNullAndCounted() {
+    void aValueThatDoesNotMatchItsColumnIsNullAndCounted() {
         List<List<Object>> rows = new ArrayList<>();
         topics.with(
                 "mixed",
@@ -98,7 +98,7 @@ class SqlColumnsTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreInBase64() {
+    void binaryDataIsInBase64() {
         topics.with("bits", () -> LongStream.range(0, 1).mapToObj(i -> binary(i)));
 
         assertThat(rows("SELECT key, value FROM bits"))

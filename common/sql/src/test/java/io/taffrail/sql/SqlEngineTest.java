@@ -36,7 +36,7 @@ class SqlEngineTest {
     }
 
     @Test
-    void aConditionOnTheTimeNarrowsWhatIsRead() {
+    void aConditionOnTheTimestampLimitsTheScan() {
         String since = "TIMESTAMPTZ '2026-01-01 00:00:00+00'";
         rows("SELECT * FROM orders WHERE total > 1 AND timestamp > " + since);
         assertThat(topics.opened.get("orders")).hasValue(MemoryTopics.TIME_MS);
@@ -60,7 +60,7 @@ class SqlEngineTest {
                 "SELECT * FROM orders WHERE timestamp > now() - random() * INTERVAL 1 HOUR",
                 "SELECT * FROM orders WHERE timestamp > now() UNION ALL SELECT * FROM orders"
             })
-    void otherConditionsDoNot(String statement) {
+    void otherConditionsDoNotLimitTheScan(String statement) {
         rows(statement);
         assertThat(topics.opened.get("orders")).isEmpty();
     }
@@ -118,7 +118,7 @@ class SqlEngineTest {
     }
 
     @Test
-    void moreThanTheMemoryHoldsGoesToTheFolder() throws Exception {
+    void dataBeyondTheMemoryLimitSpillsToDisk() throws Exception {
         topics.with(
                 "many",
                 () -> LongStream.range(0, 600_000).mapToObj(i -> MemoryTopics.record(i, "v" + i)));
@@ -138,7 +138,7 @@ class SqlEngineTest {
     }
 
     @Test
-    void aStatementEndsWhenNoMoreIsWanted() {
+    void aStatementStopsWhenNoMoreRowsAreWanted() {
         topics.with(
                 "endless",
                 () ->
@@ -161,7 +161,7 @@ class SqlEngineTest {
     }
 
     @Test
-    void whatAReaderThrowsIsTheFailure() {
+    void aReadersExceptionBecomesTheFailure() {
         topics.with(
                 "broken",
                 () ->

@@ -20,7 +20,7 @@ class SqlNamesTest {
     }
 
     @Test
-    void aWordOfSqlNeedsQuotesToo() {
+    void anSqlKeywordNeedsQuotesToo() {
         assertThatThrownBy(() -> rows("SELECT offset FROM orders"))
                 .isInstanceOf(SqlFailure.class)
                 .hasMessageContaining("Quote the column as \"offset\"");

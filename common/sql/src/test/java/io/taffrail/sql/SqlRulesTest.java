@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What no statement may do. */
+/** The restrictions on statements. */
 class SqlRulesTest {
 
     @TempDir private static Path folder;
@@ -38,7 +38,7 @@ class SqlRulesTest {
                 "SELECT 1) ; SELECT (2",
                 ""
             })
-    void onlyOneStatementThatReadsIsAnswered(String statement) {
+    void onlyASingleReadOnlyStatementIsAccepted(String statement) {
         assertThatThrownBy(() -> rows(statement)).isInstanceOf(SqlFailure.class);
     }
 

@@ -2,7 +2,7 @@ package io.taffrail.controller.api;
 
 import io.taffrail.controller.quorum.QuorumConfig;
 import io.taffrail.controller.quorum.VoterChange;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -11,9 +11,9 @@ import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * AddRaftVoter 0–1 (KIP-853, KIP-1186): another controller that votes. The first listener is where
- * it listens for the other controllers. Our controllers have no directory ids, so that any is
- * taken; and an answer always comes when the change is committed.
+ * AddRaftVoter 0–1 (KIP-853, KIP-1186): adds a voting controller. The first listener is its address
+ * for the other controllers. Taffrail's controllers have no directory ids, so any id is accepted.
+ * The response always waits until the change is committed.
  */
 final class AddRaftVoterHandler implements ApiHandler {
 
@@ -36,7 +36,7 @@ final class AddRaftVoterHandler implements ApiHandler {
             answer(
                     exchange,
                     Verdict.of(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "controller %d has no listener: specify the address on which it listens for other controllers"
                                     .formatted(request.voterId())));
             return;

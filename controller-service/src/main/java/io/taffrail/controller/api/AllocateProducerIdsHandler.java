@@ -10,7 +10,7 @@ import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** AllocateProducerIds 0 (KIP-730): a block of ids that no other node will ever be given. */
+/** AllocateProducerIds 0 (KIP-730): allocates a block of ids exclusively to one node. */
 final class AllocateProducerIdsHandler implements ApiHandler {
 
     private static final long TIMEOUT_MS = 10_000;

@@ -5,7 +5,7 @@ import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand.ChangeQuotas;
 import io.taffrail.controller.command.ControllerCommand.QuotaEdit;
 import io.taffrail.kernel.access.QuotaEntity;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.QuotaHosts;
 import io.taffrail.protocol.api.QuotaMessages;
 import io.taffrail.protocol.server.ApiHandler;
@@ -18,7 +18,7 @@ import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** AlterClientQuotas 0–1 (KIP-546): each entity is decided by itself. */
+/** AlterClientQuotas 0–1 (KIP-546). Each entity is decided independently. */
 final class AlterClientQuotasHandler implements ApiHandler {
 
     private static final long TIMEOUT_MS = 30_000;
@@ -56,7 +56,7 @@ final class AlterClientQuotasHandler implements ApiHandler {
         } catch (IllegalArgumentException unusable) {
             return CompletableFuture.completedFuture(
                     Refused.because(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "%s",
                             String.valueOf(unusable.getMessage())));
         }

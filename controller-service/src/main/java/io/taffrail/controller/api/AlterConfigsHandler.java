@@ -14,8 +14,8 @@ import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsReso
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * AlterConfigs 0–2 (KIP-133): the settings that are named become all that the resource has. Old
- * tools use it; {@link IncrementalAlterConfigsHandler} is what to prefer.
+ * AlterConfigs 0–2 (KIP-133): replaces a resource's entire configuration. Old tools use it; prefer
+ * {@link IncrementalAlterConfigsHandler}.
  */
 final class AlterConfigsHandler implements ApiHandler {
 

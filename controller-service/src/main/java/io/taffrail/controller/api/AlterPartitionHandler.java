@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * AlterPartition 2–3 (KIP-497, KIP-841, KIP-903): leaders propose their in-sync replicas. Version 3
- * names the epoch of each replica, so that one that restarted meanwhile is refused.
+ * includes each replica's broker epoch, so that a replica that has restarted since is rejected.
  */
 final class AlterPartitionHandler implements ApiHandler {
 

@@ -20,8 +20,8 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.R
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * AlterPartitionReassignments 0–1 (KIP-455): begins, replaces or cancels reassignments. Version 1
- * can forbid that a partition gets more or fewer replicas (KIP-860).
+ * AlterPartitionReassignments 0–1 (KIP-455): starts, replaces or cancels reassignments. Version 1
+ * can forbid changes of the replication factor (KIP-860).
  */
 final class AlterPartitionReassignmentsHandler implements ApiHandler {
 

@@ -5,7 +5,7 @@ import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand.ChangePassword;
 import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
 import io.taffrail.kernel.access.ScramCredential;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -25,8 +25,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 
 /**
- * AlterUserScramCredentials 0 (KIP-554): passwords, which arrive salted and hashed. All that is
- * asked for one user is decided at once, so that a password holds for each mechanism or for none.
+ * AlterUserScramCredentials 0 (KIP-554): changes passwords, which arrive salted and hashed. All
+ * changes for one user are atomic, so a password applies to all of the mechanisms or to none.
  */
 final class AlterUserScramCredentialsHandler implements ApiHandler {
 
@@ -62,7 +62,7 @@ final class AlterUserScramCredentialsHandler implements ApiHandler {
                         upsertion.name(),
                         CompletableFuture.completedFuture(
                                 Refused.because(
-                                        Rejection.UNACCEPTABLE_CREDENTIAL,
+                                        ErrorCode.UNACCEPTABLE_CREDENTIAL,
                                         "the credential of %s is malformed",
                                         upsertion.name())));
             }
@@ -78,7 +78,7 @@ final class AlterUserScramCredentialsHandler implements ApiHandler {
         Proposer.whenAll(List.copyOf(replies.values()), () -> exchange.respond(response(replies)));
     }
 
-    /** What is not known is refused by its number, when the change is decided. */
+    /** An unknown mechanism keeps its number, and is rejected when the change is decided. */
     private static String nameOf(byte mechanism) {
         ScramMechanism known = ScramMechanism.fromType(mechanism);
         return known == ScramMechanism.UNKNOWN ? Byte.toString(mechanism) : known.mechanismName();

@@ -12,8 +12,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * BrokerHeartbeat 0–1 (KIP-500, KIP-858). The answer tells the state after what the heartbeat asked
- * for was decided. The end of the connection that it came over counts as the node's end.
+ * BrokerHeartbeat 0–1 (KIP-500, KIP-858). The response reports the node's state after the
+ * heartbeat's requests are decided. If the heartbeat's connection closes, the node is considered
+ * dead.
  */
 final class BrokerHeartbeatHandler implements ApiHandler {
 

@@ -25,8 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * BrokerRegistration 0–4 (KIP-500, KIP-858): for brokers and gateways alike. An empty cluster id
- * comes from a node that has no data yet and belongs to the next one that takes it.
+ * BrokerRegistration 0–4 (KIP-500, KIP-858), for both brokers and gateways. A node without data
+ * sends an empty cluster id, and joins the first cluster that accepts it.
  */
 final class BrokerRegistrationHandler implements ApiHandler {
 
@@ -92,7 +92,9 @@ final class BrokerRegistrationHandler implements ApiHandler {
                 .thenAccept(reply -> exchange.respond(response(reply)));
     }
 
-    /** Not before the cluster's level allows it, since an older controller could not read it. */
+    /**
+     * Omitted until the cluster's level allows it, because an older controller could not read it.
+     */
     private @Nullable RulesLevels levels(BrokerRegistrationRequestData request) {
         short level = proposer.image().featureLevel(FeatureRules.RULES);
         var said = request.features().find(FeatureRules.RULES);

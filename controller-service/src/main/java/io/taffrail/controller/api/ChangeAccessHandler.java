@@ -8,7 +8,7 @@ import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.ChangeAccessRequest;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
 
-/** ChangeAccess 0, our own. Only nodes may send it; they have authorized the user. */
+/** ChangeAccess 0, a Taffrail API. Only nodes may send it; they have authorized the user. */
 final class ChangeAccessHandler implements ApiHandler {
 
     private static final long TIMEOUT_MS = 30_000;

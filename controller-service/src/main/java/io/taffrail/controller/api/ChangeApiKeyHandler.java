@@ -8,7 +8,7 @@ import io.taffrail.protocol.wire.ApiCatalog;
 import io.taffrail.protocol.wire.ChangeApiKeyRequest;
 import io.taffrail.protocol.wire.ChangeApiKeyResponse;
 
-/** ChangeApiKey 0, our own: a key by which a program signs in over HTTP, or its end. */
+/** ChangeApiKey 0, a Taffrail API: creates or revokes a key for HTTP authentication. */
 final class ChangeApiKeyHandler implements ApiHandler {
 
     private static final long TIMEOUT_MS = 30_000;

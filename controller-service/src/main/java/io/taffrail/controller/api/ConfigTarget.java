@@ -10,7 +10,7 @@ import io.taffrail.kernel.config.ConfigCatalogue;
 import io.taffrail.kernel.config.DeadLetterRights;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.server.Exchange;
@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A resource whose settings are to change, as both of Kafka's requests for it name one.
- *
- * @param type Kafka's number: 2 topic, 4 broker, 32 group
+ * A resource whose configuration is changed, as AlterConfigs and IncrementalAlterConfigs identify
+ * it.
+ * @param type Kafka's code: 2 topic, 4 broker, 32 group
  */
 record ConfigTarget(byte type, String name) {
 
@@ -121,7 +121,10 @@ record ConfigTarget(byte type, String name) {
         return all;
     }
 
-    /** Before they are logged, so that controllers of earlier builds read the same. */
+    /**
+     * Values are normalized before they are logged, so that controllers of earlier builds interpret
+     * them identically.
+     */
     private static List<ConfigEdit> canonical(ConfigCatalogue catalogue, List<ConfigEdit> edits) {
         return edits.stream()
                 .map(edit -> {
@@ -138,6 +141,6 @@ record ConfigTarget(byte type, String name) {
 
     private static CompletableFuture<CommandReply> refused(String message) {
         return CompletableFuture.completedFuture(
-                Refused.because(Rejection.INVALID_REQUEST, "%s", message));
+                Refused.because(ErrorCode.INVALID_REQUEST, "%s", message));
     }
 }

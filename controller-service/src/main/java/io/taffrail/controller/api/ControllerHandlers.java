@@ -11,13 +11,13 @@ import io.taffrail.protocol.server.ApiHandler;
 import java.util.List;
 import java.util.Map;
 
-/** The table of what a controller answers. */
+/** The request handlers of a controller. */
 public final class ControllerHandlers {
 
     private ControllerHandlers() {}
 
     /**
-     * @param defaults the settings of brokers that hold unless they were changed at run time
+     * @param defaults the broker settings that apply unless they are changed dynamically
      */
     public static List<ApiHandler> of(
             MetadataLog log,

@@ -5,7 +5,7 @@ import io.taffrail.controller.command.ControllerCommand.AddAcls;
 import io.taffrail.controller.decide.AclRules;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.AclMessages;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CreateAcls 1–3 (KIP-140, KIP-290 prefixes, KIP-373 users as resources). An ACL that there cannot
- * be is refused by itself; the others are added at once.
+ * CreateAcls 1–3 (KIP-140, KIP-290 prefixes, KIP-373 users as resources). An invalid ACL is
+ * rejected individually; the others are added atomically.
  */
 final class CreateAclsHandler implements ApiHandler {
 
@@ -51,13 +51,13 @@ final class CreateAclsHandler implements ApiHandler {
                 .thenAccept(reply -> exchange.respond(response(refusals, reply)));
     }
 
-    /** Why it cannot be added, or null: then it is among the ACLs. */
+    /** Returns why the ACL is invalid, or adds it to the list and returns null. */
     private static @Nullable Verdict check(AclCreation creation, List<Acl> acls) {
         Acl acl;
         try {
             acl = AclMessages.acl(creation);
         } catch (IllegalArgumentException unusable) {
-            return Verdict.of(Rejection.INVALID_REQUEST, String.valueOf(unusable.getMessage()));
+            return Verdict.of(ErrorCode.INVALID_REQUEST, String.valueOf(unusable.getMessage()));
         }
         Optional<Rejected> objection = AclRules.objection(acl);
         if (objection.isPresent()) {

@@ -3,7 +3,7 @@ package io.taffrail.controller.api;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -16,10 +16,10 @@ import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** CreatePartitions 0–3 (KIP-195). Each topic is decided by itself. */
+/** CreatePartitions 0–3 (KIP-195). Each topic is decided independently. */
 final class CreatePartitionsHandler implements ApiHandler {
 
-    /** From here on clients know what a quota's error means (KIP-599). */
+    /** The first version in which clients understand the quota error (KIP-599). */
     private static final int QUOTA_ERRORS_FROM = 3;
 
     private final Mutations mutations;
@@ -55,7 +55,7 @@ final class CreatePartitionsHandler implements ApiHandler {
         if (topic.assignments() != null && topic.assignments().isEmpty()) {
             return CompletableFuture.completedFuture(
                     Refused.because(
-                            Rejection.INVALID_REPLICA_ASSIGNMENT,
+                            ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                             "the assignment of topic %s is empty: list the brokers of each new partition, or omit the"
                                     + " assignment",
                             topic.name()));

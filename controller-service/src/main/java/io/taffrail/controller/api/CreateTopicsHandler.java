@@ -9,7 +9,7 @@ import io.taffrail.kernel.config.ConfigSource;
 import io.taffrail.kernel.config.ConfigValue;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -30,14 +30,14 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicRe
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * CreateTopics 2–7 (KIP-4; KIP-464: -1 asks for the defaults; KIP-525: the answer tells the
- * settings; KIP-516: and the topic's id). Each topic is decided by itself.
+ * CreateTopics 2–7 (KIP-4; KIP-464: -1 selects the defaults; KIP-525: the response includes the
+ * settings; KIP-516: and the topic id). Each topic is decided independently.
  */
 final class CreateTopicsHandler implements ApiHandler {
 
     private static final int NOT_A_BROKER = -1;
 
-    /** From here on clients know what a quota's error means (KIP-599). */
+    /** The first version whose clients understand the quota error (KIP-599). */
     private static final int QUOTA_ERRORS_FROM = 6;
 
     private final Proposer proposer;
@@ -45,7 +45,7 @@ final class CreateTopicsHandler implements ApiHandler {
     private final Map<String, String> defaults;
 
     /**
-     * @param defaults the settings of brokers that hold unless they were changed at run time
+     * @param defaults the broker settings that apply unless they were changed at run time
      */
     CreateTopicsHandler(Proposer proposer, Mutations mutations, Map<String, String> defaults) {
         this.proposer = proposer;
@@ -81,9 +81,8 @@ final class CreateTopicsHandler implements ApiHandler {
     }
 
     /**
-     * A topic that was asked for.
-     *
-     * @param configs the settings of its own that it has, or would have
+     * A requested topic.
+     * @param configs the overrides that the topic has, or would have
      */
     private record Creation(CompletableFuture<CommandReply> reply, Map<String, String> configs) {}
 
@@ -101,7 +100,7 @@ final class CreateTopicsHandler implements ApiHandler {
         for (var config : topic.configs()) {
             if (config.value() == null) {
                 return refused(
-                        Rejection.INVALID_CONFIG,
+                        ErrorCode.INVALID_CONFIG,
                         "%s has no value: specify one, or omit the setting",
                         config.name());
             }
@@ -112,7 +111,7 @@ final class CreateTopicsHandler implements ApiHandler {
         List<List<Integer>> assignment = assignment(topic);
         if (isAssigned && assignment.isEmpty()) {
             return refused(
-                    Rejection.INVALID_REPLICA_ASSIGNMENT,
+                    ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "the assignment of topic %s must list consecutive partitions starting at 0",
                     topic.name());
         }
@@ -130,7 +129,7 @@ final class CreateTopicsHandler implements ApiHandler {
         return new Creation(isChosenHere ? reply.thenApply(absent::explained) : reply, configs);
     }
 
-    /** The brokers by partition; empty when partitions are missing. */
+    /** The replicas of each partition, or empty if partitions are missing. */
     private static List<List<Integer>> assignment(CreatableTopic topic) {
         var byPartition = new TreeMap<Integer, List<Integer>>();
         for (CreatableReplicaAssignment assigned : topic.assignments()) {
@@ -182,7 +181,7 @@ final class CreateTopicsHandler implements ApiHandler {
         return configs;
     }
 
-    /** As Kafka's DescribeConfigs numbers them. */
+    /** The code that Kafka's DescribeConfigs uses for the source. */
     private static byte number(ConfigSource source) {
         return (byte)
                 switch (source) {
@@ -207,10 +206,10 @@ final class CreateTopicsHandler implements ApiHandler {
     }
 
     private static Creation refused(String message, Object... values) {
-        return refused(Rejection.INVALID_REQUEST, message, values);
+        return refused(ErrorCode.INVALID_REQUEST, message, values);
     }
 
-    private static Creation refused(Rejection reason, String message, Object... values) {
+    private static Creation refused(ErrorCode reason, String message, Object... values) {
         return new Creation(
                 CompletableFuture.completedFuture(Refused.because(reason, message, values)),
                 Map.of());

@@ -10,7 +10,7 @@ import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -21,15 +21,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a topic is created with where the request says nothing. The internal topics have defaults of
- * their own, so that it does not matter which client asks first.
- *
- * @param configs settings that become the topic's own
+ * The defaults for values that a CreateTopics request omits. Internal topics have their own
+ * defaults, so that it does not matter which client creates them.
+ * @param configs settings that become the topic's overrides
  */
 record CreationDefaults(int partitions, int replicationFactor, Map<String, String> configs) {
 
     /**
-     * @param own the settings that the request gives the topic
+     * @param own the overrides in the request
      */
     static CreationDefaults of(
             String topic,
@@ -57,20 +56,20 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
     }
 
     /**
-     * As in Kafka, a topic with fewer replicas than {@code min.insync.replicas} acknowledges with
-     * those that it has. A topic that is created without a word about replicas must not become one.
+     * As in Kafka, a topic with fewer replicas than {@code min.insync.replicas} acknowledges writes
+     * with the replicas that it has. The default replication factor must not create such a topic.
      */
     private static int replicationFactor(Map<String, String> own, EffectiveConfigs effective) {
         ConfigValue minimum =
                 effective.topicValue(own, TopicConfigs.key(TopicConfigs.MIN_INSYNC_REPLICAS));
         int usual = effective.brokerInt(BrokerConfigs.DEFAULT_REPLICATION_FACTOR);
-        // The request may give nonsense, which is refused later, by its name.
+        // An invalid value is rejected later, with the name of the setting.
         return minimum.key().refusal(minimum.value()).isPresent()
                 ? usual
                 : Math.max(usual, Integer.parseInt(minimum.value().strip()));
     }
 
-    /** Three, or one on each broker of a smaller cluster. */
+    /** Three replicas, or one per broker in a smaller cluster. */
     private static int stateReplicas(MetadataImage image) {
         long brokers =
                 image.nodes().stream()
@@ -113,7 +112,8 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
         ConfigValue factor = effective.brokerValue(TransactionConfigs.TOPIC_REPLICATION_FACTOR);
         int replicas = Integer.parseInt(factor.value().strip());
         if (factor.isDefault()) {
-            // Settings from before there were transactions name only the other one.
+            // Configurations that predate transactions set only the replication factor of the
+            // offsets topic.
             replicas =
                     Math.min(
                             replicas,
@@ -127,7 +127,7 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                 TopicConfigs.SEGMENT_BYTES,
                 effective.brokerValue(TransactionConfigs.TOPIC_SEGMENT_BYTES).value());
         ConfigValue minimum = effective.brokerValue(TransactionConfigs.TOPIC_MIN_ISR);
-        // Tools would list every partition of a single node as below its minimum.
+        // Otherwise tools would list every partition of a single node as below its minimum ISR.
         if (!minimum.isDefault() || Integer.parseInt(minimum.value()) <= replicas) {
             configs.put(TopicConfigs.MIN_INSYNC_REPLICAS, minimum.value());
         }
@@ -135,12 +135,12 @@ record CreationDefaults(int partitions, int replicationFactor, Map<String, Strin
                 effective.brokerInt(TransactionConfigs.TOPIC_NUM_PARTITIONS), replicas, configs);
     }
 
-    /** Tells who did not ask for so many replicas where the number comes from. */
+    /** Explains where the default replication factor comes from, if it is rejected. */
     CommandReply explained(CommandReply reply) {
         return reply instanceof Refused refused
-                        && refused.rejected().reason() == Rejection.INVALID_REPLICATION_FACTOR
+                        && refused.rejected().reason() == ErrorCode.INVALID_REPLICATION_FACTOR
                 ? Refused.because(
-                        Rejection.INVALID_REPLICATION_FACTOR,
+                        ErrorCode.INVALID_REPLICATION_FACTOR,
                         "%s; the default comes from %s and %s",
                         refused.rejected().message(),
                         BrokerConfigs.DEFAULT_REPLICATION_FACTOR,

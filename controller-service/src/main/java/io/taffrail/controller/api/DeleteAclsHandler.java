@@ -5,7 +5,7 @@ import io.taffrail.controller.command.CommandReply.AclsRemoved;
 import io.taffrail.controller.command.ControllerCommand.RemoveAcls;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.AclFilter;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.AclMessages;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DeleteAcls 1–3 (KIP-140, KIP-290 prefixes, KIP-373 users as resources). The filters select when
- * the removal is decided, so that no ACL is left which was there before the answer.
+ * DeleteAcls 1–3 (KIP-140, KIP-290 prefixes, KIP-373 users as resources). The filters are evaluated
+ * when the command is applied, so that no matching ACL created before then remains.
  */
 final class DeleteAclsHandler implements ApiHandler {
 
@@ -51,7 +51,7 @@ final class DeleteAclsHandler implements ApiHandler {
             } catch (IllegalArgumentException unusable) {
                 refusals.add(
                         Verdict.of(
-                                Rejection.INVALID_REQUEST, String.valueOf(unusable.getMessage())));
+                                ErrorCode.INVALID_REQUEST, String.valueOf(unusable.getMessage())));
             }
         }
         proposer.propose(new RemoveAcls(filters), Proposer.principal(exchange), TIMEOUT_MS)

@@ -5,7 +5,7 @@ import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.server.ApiHandler;
@@ -28,14 +28,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DeleteTopics 1–6 (KIP-4; KIP-516: from 6 on by id too). A name becomes an id before the command
- * is logged, so that a retry cannot delete the topic that was created after it.
+ * DeleteTopics 1–6 (KIP-4; KIP-516: by id from version 6). A name is resolved to an id before the
+ * command is logged, so that a retry cannot delete a topic that was recreated.
  */
 final class DeleteTopicsHandler implements ApiHandler {
 
     private static final short FIRST_WITH_IDS = 6;
 
-    /** From here on clients know what a quota's error means (KIP-599). */
+    /** The first version whose clients understand the quota error (KIP-599). */
     private static final int QUOTA_ERRORS_FROM = 5;
 
     private final Proposer proposer;
@@ -91,20 +91,20 @@ final class DeleteTopicsHandler implements ApiHandler {
         if (hasId == (state.name() != null)) {
             return refused(
                     new Target(state.name(), askedId),
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "specify either the name or the id of the topic to delete, not both");
         }
         TopicImage topic = askedId == null ? image.topic(state.name()) : image.topic(askedId);
         if (topic == null && proposer.isLeader()) {
             return refused(
                     new Target(state.name(), askedId),
-                    hasId ? Rejection.UNKNOWN_TOPIC_ID : Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    hasId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic %s does not exist".formatted(hasId ? askedId : state.name()));
         }
         if (topic == null) {
             return refused(
                     new Target(state.name(), askedId),
-                    Rejection.NOT_CONTROLLER,
+                    ErrorCode.NOT_CONTROLLER,
                     "this is not the active controller: send the request to the active controller");
         }
         var target = new Target(topic.name(), topic.id());
@@ -114,12 +114,12 @@ final class DeleteTopicsHandler implements ApiHandler {
         if (!mayDelete) {
             return refused(
                     target,
-                    Rejection.TOPIC_DELETION_DISABLED,
+                    ErrorCode.TOPIC_DELETION_DISABLED,
                     "delete.topic.enable is false: set it to true to delete topic " + topic.name());
         }
         if (!deleted.add(topic.id())) {
             return refused(
-                    target, Rejection.INVALID_REQUEST, topic.name() + " is listed more than once");
+                    target, ErrorCode.INVALID_REQUEST, topic.name() + " is listed more than once");
         }
         return new Asked(
                 target,
@@ -129,7 +129,7 @@ final class DeleteTopicsHandler implements ApiHandler {
                         ValidateOnly.isIn(request)));
     }
 
-    private static Asked refused(Target target, Rejection reason, String message) {
+    private static Asked refused(Target target, ErrorCode reason, String message) {
         return new Asked(
                 target, CompletableFuture.completedFuture(Refused.because(reason, "%s", message)));
     }

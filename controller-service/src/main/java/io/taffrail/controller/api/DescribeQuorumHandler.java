@@ -2,7 +2,7 @@ package io.taffrail.controller.api;
 
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.controller.quorum.QuorumStatus;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -21,9 +21,9 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.TopicData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * DescribeQuorum 0–2 (KIP-595, KIP-836, KIP-853): how the metadata log stands. The log is Raft's
- * and no topic, but has the name of Kafka's. Brokers and gateways follow it over another request,
- * which does not tell how far each is, so they are not listed as observers.
+ * DescribeQuorum 0–2 (KIP-595, KIP-836, KIP-853): the status of the metadata log. It is a Raft log
+ * and not a topic, but has the name of Kafka's metadata topic. Brokers and gateways follow it
+ * through another API, which does not track their progress, so they are not listed as observers.
  */
 final class DescribeQuorumHandler implements ApiHandler {
 
@@ -50,7 +50,7 @@ final class DescribeQuorumHandler implements ApiHandler {
         if (!log.isLeader()) {
             Verdict verdict =
                     Verdict.of(
-                            Rejection.NOT_CONTROLLER,
+                            ErrorCode.NOT_CONTROLLER,
                             "this is not the active controller and cannot describe the quorum: query the active controller");
             exchange.respond(
                     new DescribeQuorumResponseData()
@@ -86,7 +86,7 @@ final class DescribeQuorumHandler implements ApiHandler {
         if (!isTheLog) {
             Verdict verdict =
                     Verdict.of(
-                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "partition %s-%d is not the metadata partition: request %s-0"
                                     .formatted(
                                             topic, partition, Topic.CLUSTER_METADATA_TOPIC_NAME));
@@ -99,7 +99,7 @@ final class DescribeQuorumHandler implements ApiHandler {
                         status.voters().stream().map(voter -> voter(voter, status)).toList());
     }
 
-    /** A voter counts as caught up as of the last time that it had everything. */
+    /** A voter that has all entries counts as caught up as of its last response. */
     private ReplicaState voter(QuorumStatus.Voter voter, QuorumStatus status) {
         long heardMs = voter.silentMs() < 0 ? -1 : clock.nowMs() - voter.silentMs();
         boolean isCaughtUp = voter.lastIndex() >= status.appliedIndex();

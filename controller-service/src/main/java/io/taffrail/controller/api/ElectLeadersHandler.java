@@ -5,7 +5,7 @@ import io.taffrail.controller.command.CommandReply.PartitionOutcome;
 import io.taffrail.controller.command.CommandReply.PartitionOutcomes;
 import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ElectLeaders 0–2 (KIP-183, KIP-460): leaders for the named partitions, or for all. Version 0
- * knows elections of the preferred leader only, and has no error for the request as a whole.
+ * ElectLeaders 0–2 (KIP-183, KIP-460): elects leaders for the named partitions, or for all. Version
+ * 0 supports only preferred elections, and has no top-level error code.
  */
 final class ElectLeadersHandler implements ApiHandler {
 
@@ -49,7 +49,7 @@ final class ElectLeadersHandler implements ApiHandler {
             exchange.respond(
                     failed(
                             Verdict.of(
-                                    Rejection.INVALID_REQUEST,
+                                    ErrorCode.INVALID_REQUEST,
                                     "invalid election type %d: use 0 (preferred) or 1 (unclean)"
                                             .formatted(request.electionType())),
                             partitions,
@@ -90,7 +90,7 @@ final class ElectLeadersHandler implements ApiHandler {
         return response.setReplicaElectionResults(List.copyOf(topics.values()));
     }
 
-    /** Each partition says the error too, since version 0 has no other place for it. */
+    /** Sets the error on each partition too, because version 0 has no top-level error code. */
     private static ElectLeadersResponseData failed(
             Verdict verdict, @Nullable List<PartitionName> asked, short version) {
         Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();

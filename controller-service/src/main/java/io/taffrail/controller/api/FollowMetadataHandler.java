@@ -13,9 +13,9 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * FollowMetadata 0, our own: what came after an index of the metadata log, as entries or, for a
- * node that is far behind, as the whole image; or a wait until something comes. Only the controller
- * that leads answers, since it alone knows that nothing committed is missing from its image.
+ * FollowMetadata 0, a Taffrail API. It returns the metadata log after an index, as entries or, for
+ * a node that is far behind, as the whole image, and waits if there is nothing new. Only the active
+ * controller serves it, because only its image is known to contain every committed entry.
  */
 final class FollowMetadataHandler implements ApiHandler {
 
@@ -26,7 +26,7 @@ final class FollowMetadataHandler implements ApiHandler {
     private final Loop loop;
 
     /**
-     * @param loop keeps the time of waiting requests
+     * @param loop runs the timeouts of waiting requests
      */
     FollowMetadataHandler(Proposer proposer, EntryFeed feed, Loop loop) {
         this.proposer = proposer;
@@ -55,7 +55,8 @@ final class FollowMetadataHandler implements ApiHandler {
     }
 
     /**
-     * Whichever comes first, an entry or the end of the wait; the exchange takes one answer only.
+     * Responds at the next entry or the timeout, whichever is first. The exchange ignores a second
+     * response.
      */
     private void await(Exchange exchange, long index, int waitMs) {
         var timeout = new Loop.Timer[1];

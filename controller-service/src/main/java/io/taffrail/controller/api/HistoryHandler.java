@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * History 0, our own: lines of the cluster's history for gateways, which have no database. Any
- * controller answers what its own database has; the one that leads is the one that is asked. Few at
- * a time, since decisions matter more than looking back.
+ * History 0, a Taffrail API that serves the cluster's history to gateways, which have no database.
+ * Any controller responds from its own database, but gateways query the active one. Concurrency is
+ * limited, so that queries do not delay decisions.
  */
 public final class HistoryHandler implements ApiHandler {
 
@@ -31,7 +31,7 @@ public final class HistoryHandler implements ApiHandler {
     private final Semaphore turns = new Semaphore(AT_A_TIME, true);
 
     /**
-     * @param history finds lines; may wait for a database
+     * @param history runs a query, and may block on the database
      */
     public HistoryHandler(Function<HistoryQuery, List<HistoryLine>> history) {
         this.history = history;

@@ -3,7 +3,7 @@ package io.taffrail.controller.api;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
-/** Between the ids of the kernel and those of Kafka's messages: the same bits. */
+/** Converts between the kernel's ids and those of Kafka's messages, which have the same bits. */
 final class Ids {
 
     private Ids() {}

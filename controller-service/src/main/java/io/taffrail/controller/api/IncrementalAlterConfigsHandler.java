@@ -3,7 +3,7 @@ package io.taffrail.controller.api;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -17,7 +17,8 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.Alter
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * IncrementalAlterConfigs 0–1 (KIP-339): single settings are set, deleted, added to, taken from.
+ * IncrementalAlterConfigs 0–1 (KIP-339): sets, deletes, appends to or subtracts from individual
+ * settings.
  */
 final class IncrementalAlterConfigsHandler implements ApiHandler {
 
@@ -56,13 +57,13 @@ final class IncrementalAlterConfigsHandler implements ApiHandler {
                         target,
                         CompletableFuture.completedFuture(
                                 Refused.because(
-                                        Rejection.INVALID_REQUEST,
+                                        ErrorCode.INVALID_REQUEST,
                                         "operation %d on %s is outside the range 0 to %d",
                                         number,
                                         config.name(),
                                         operations.length - 1)));
             }
-            // The enum stands in the order of Kafka's numbers.
+            // The enum constants are in the order of Kafka's codes.
             edits.add(new ConfigEdit(config.name(), operations[number], config.value()));
         }
         return new Asked(target, target.alter(proposer, exchange, edits, false, validateOnly));

@@ -1,6 +1,6 @@
 package io.taffrail.controller.api;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -19,8 +19,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ListPartitionReassignments 0 (KIP-455): what is under way, of the named partitions or of all. A
- * partition that is not being reassigned, or not there, is left out.
+ * ListPartitionReassignments 0 (KIP-455): the reassignments in progress, for the named partitions
+ * or for all. Partitions that do not exist or are not being reassigned are omitted.
  */
 final class ListPartitionReassignmentsHandler implements ApiHandler {
 
@@ -41,7 +41,7 @@ final class ListPartitionReassignmentsHandler implements ApiHandler {
         if (!proposer.isLeader()) {
             Verdict verdict =
                     Verdict.of(
-                            Rejection.NOT_CONTROLLER,
+                            ErrorCode.NOT_CONTROLLER,
                             "this is not the active controller and may have stale metadata: query the active controller");
             exchange.respond(
                     new ListPartitionReassignmentsResponseData()

@@ -7,7 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.controller.decide.ClusterSize;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
@@ -15,7 +15,7 @@ import io.taffrail.protocol.access.ClientQuotas;
 import io.taffrail.protocol.server.Exchange;
 import java.util.concurrent.CompletableFuture;
 
-/** Proposes what creates and deletes partitions, as fast as the quota of the client lets it. */
+/** Proposes commands that create or delete partitions, within the client's mutation quota. */
 final class Mutations {
 
     private final Proposer proposer;
@@ -29,8 +29,8 @@ final class Mutations {
     }
 
     /**
-     * @param strictFrom the version from which on clients know the error of a quota; older ones are
-     *     served, and wait afterwards (KIP-599)
+     * @param strictFrom the first version whose clients understand the quota error; older clients
+     * are served and then throttled (KIP-599)
      */
     OfRequest of(Exchange exchange, int strictFrom) {
         return new OfRequest(
@@ -40,7 +40,7 @@ final class Mutations {
                 quotas.areSet() && !exchange.isOfNode());
     }
 
-    /** What one request changes. */
+    /** The mutations of one request. */
     final class OfRequest {
 
         private final Caller caller;
@@ -56,7 +56,7 @@ final class Mutations {
             this.isCounted = isCounted;
         }
 
-        /** For how long the client has to wait, as far as its quota is known to be used up. */
+        /** The throttle time for the client, if its quota is known to be exceeded. */
         int waitMs() {
             return (int) waitMs;
         }
@@ -73,7 +73,7 @@ final class Mutations {
                 waitMs = spentMs;
                 return CompletableFuture.completedFuture(
                         Refused.because(
-                                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                                 "%s has exceeded its %s: retry in %d ms, or increase the quota",
                                 caller.principal(),
                                 QuotaKey.CONTROLLER_MUTATION_RATE.wireName(),

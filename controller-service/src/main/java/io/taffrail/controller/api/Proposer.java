@@ -10,7 +10,7 @@ import io.taffrail.controller.decide.Decider;
 import io.taffrail.controller.decide.FeatureRules;
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.kernel.balance.JoinedNode;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.server.Exchange;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How handlers put commands to the log, with the waiting bounded by what the client asked for. */
+/** Proposes the handlers' commands to the log, and waits at most for the client's timeout. */
 final class Proposer {
 
     private static final long WAIT_MS_MIN = 100;
@@ -37,7 +37,9 @@ final class Proposer {
         this.size = size;
     }
 
-    /** Who is behind a request, for the history: the client, where a node has sent it on. */
+    /**
+     * The principal that the history records. For a forwarded request it is the original client.
+     */
     static String principal(Exchange exchange) {
         return exchange.access().caller().principal().toString();
     }
@@ -74,7 +76,7 @@ final class Proposer {
                 .whenComplete((_, _) -> partitionsUnderWay.addAndGet(-added))
                 .completeOnTimeout(
                         Refused.because(
-                                Rejection.REQUEST_TIMED_OUT,
+                                ErrorCode.REQUEST_TIMED_OUT,
                                 "the change was not committed within %d ms: a majority of controllers may be down, and it"
                                         + " may still be applied later",
                                 waitMs),
@@ -82,12 +84,12 @@ final class Proposer {
                         TimeUnit.MILLISECONDS);
     }
 
-    /** What would be answered; nothing is logged and nothing changes. */
+    /** Computes the reply to a command without logging or applying it. */
     CompletableFuture<CommandReply> rehearse(ControllerCommand command, String principal) {
         if (!log.isLeader()) {
             return CompletableFuture.completedFuture(
                     Refused.because(
-                            Rejection.NOT_CONTROLLER,
+                            ErrorCode.NOT_CONTROLLER,
                             "this is not the active controller: send the request to the active controller"));
         }
         MetadataImage image = log.image();
@@ -108,7 +110,7 @@ final class Proposer {
         return validateOnly ? rehearse(command, principal) : propose(command, principal, timeoutMs);
     }
 
-    /** Runs when all replies are there. */
+    /** Runs the action when all replies are complete. */
     static void whenAll(List<? extends CompletableFuture<?>> replies, Runnable action) {
         CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new)).thenRun(action);
     }

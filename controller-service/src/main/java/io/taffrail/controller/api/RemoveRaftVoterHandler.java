@@ -9,8 +9,8 @@ import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * RemoveRaftVoter 0 (KIP-853): a controller that votes no more. Our controllers have no directory
- * ids, so that any is taken.
+ * RemoveRaftVoter 0 (KIP-853): removes a controller from the quorum. Controllers have no directory
+ * ids, so any id is accepted.
  */
 final class RemoveRaftVoterHandler implements ApiHandler {
 

@@ -10,7 +10,10 @@ import io.taffrail.protocol.wire.ReportReplicasRequest;
 import io.taffrail.protocol.wire.ReportReplicasResponse;
 import java.util.List;
 
-/** ReportReplicas 0, our own: replicas that may be incomplete, and where their logs end. */
+/**
+ * ReportReplicas 0, a Taffrail API: reports replicas that may be incomplete, and their log end
+ * offsets.
+ */
 final class ReportReplicasHandler implements ApiHandler {
 
     private static final long TIMEOUT_MS = 10_000;

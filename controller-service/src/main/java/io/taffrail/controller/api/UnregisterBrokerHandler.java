@@ -8,7 +8,7 @@ import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** UnregisterBroker 0 (KIP-500): forgets a node that will not come back. */
+/** UnregisterBroker 0 (KIP-500): removes the registration of a node that will not return. */
 final class UnregisterBrokerHandler implements ApiHandler {
 
     private static final long TIMEOUT_MS = 30_000;

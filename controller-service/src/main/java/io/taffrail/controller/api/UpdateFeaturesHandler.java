@@ -14,8 +14,8 @@ import org.apache.kafka.common.message.UpdateFeaturesResponseData.UpdatableFeatu
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * UpdateFeatures 0–2 (KIP-584, KIP-1022). The first refusal is the outcome for all features, in
- * every version: clients of the first two look there before they look at single results.
+ * UpdateFeatures 0–2 (KIP-584, KIP-1022). In every version, the first rejection becomes the
+ * top-level error, which clients of versions 0 and 1 check before the individual results.
  */
 final class UpdateFeaturesHandler implements ApiHandler {
 

@@ -3,13 +3,12 @@ package io.taffrail.controller.api;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.errors.ErrorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outcome as responses spell it.
- *
+ * The error code and message of a response.
  * @param code 0 for success
  * @param message null for success
  */
@@ -25,7 +24,7 @@ record Verdict(short code, @Nullable String message) {
         return new Verdict(ErrorTable.code(rejected.reason()), rejected.message());
     }
 
-    static Verdict of(Rejection reason, String message) {
+    static Verdict of(ErrorCode reason, String message) {
         return of(new Rejected(reason, message));
     }
 }

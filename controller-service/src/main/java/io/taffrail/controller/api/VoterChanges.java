@@ -2,12 +2,12 @@ package io.taffrail.controller.api;
 
 import io.taffrail.controller.quorum.MetadataLog;
 import io.taffrail.controller.quorum.VoterChange;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** How handlers change who votes, with the waiting bounded by what the client asked for. */
+/** Submits the handlers' voter changes, and waits at most for the client's timeout. */
 final class VoterChanges {
 
     private static final long WAIT_MS_MIN = 100;
@@ -20,8 +20,8 @@ final class VoterChanges {
     }
 
     /**
-     * @param clusterId the cluster that is meant; null for whichever this is
-     * @param principal who asked
+     * @param clusterId the expected cluster id, or null to skip the check
+     * @param principal the requester
      */
     CompletableFuture<Verdict> make(
             VoterChange change, @Nullable String clusterId, long timeoutMs, String principal) {
@@ -29,7 +29,7 @@ final class VoterChanges {
         if (clusterId != null && !clusterId.equals(present)) {
             return CompletableFuture.completedFuture(
                     Verdict.of(
-                            Rejection.INCONSISTENT_CLUSTER_ID,
+                            ErrorCode.INCONSISTENT_CLUSTER_ID,
                             "this is cluster %s, not %s: send the request to that cluster's controllers"
                                     .formatted(present, clusterId)));
         }
@@ -38,7 +38,7 @@ final class VoterChanges {
                 .thenApply(Verdict::of)
                 .completeOnTimeout(
                         Verdict.of(
-                                Rejection.REQUEST_TIMED_OUT,
+                                ErrorCode.REQUEST_TIMED_OUT,
                                 ("the change did not complete within %d ms: a new controller must be running and catch up"
                                                 + " first, and it may still complete later")
                                         .formatted(waitMs)),

@@ -1,7 +1,7 @@
 /**
- * What the controller answers on the Kafka wire: one file for each API. Handlers run on the
- * connections' event loops and never wait; they turn a request into commands and replies into a
- * response. With {@code protocol}, the only place that sees Kafka's classes.
+ * The controller's Kafka APIs, with one file per API. Handlers run on the connections' event loops
+ * and never block. They convert a request to commands, and the replies to a response. This package
+ * and {@code protocol} are the only ones that use Kafka's classes.
  */
 @NullMarked
 package io.taffrail.controller.api;

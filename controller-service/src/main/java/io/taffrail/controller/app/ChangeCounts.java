@@ -12,9 +12,8 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts elections and changes of in-sync replicas, on the controller that leads and nowhere else:
- * so each is counted once in the cluster, and what a start reads again of the log is not counted
- * again.
+ * Counts elections and ISR changes on the active controller only, so that each is counted once in
+ * the cluster and entries replayed at startup are not counted again.
  */
 final class ChangeCounts implements MetadataLog.Listener {
 
@@ -56,7 +55,7 @@ final class ChangeCounts implements MetadataLog.Listener {
         return uncleanElections.count();
     }
 
-    /** All elections. */
+    /** All elections, clean and unclean. */
     double elections() {
         return elections.count() + uncleanElections.count();
     }

@@ -6,7 +6,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 
-/** How the cluster's partitions are, counted once for each scrape from the image. */
+/** The cluster's partition counts, computed from the image once per scrape. */
 record ClusterReading(
         long topics,
         long partitions,

@@ -16,7 +16,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** The controller as a process of its own. */
+/** The controller as a separate process. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @Import({ControllerConfiguration.class, GuardedPort.class})
@@ -29,7 +29,7 @@ public class ControllerApplication {
 
     public static void main(String[] args) {
         var application = new SpringApplication(ControllerApplication.class);
-        // Loopback unless told otherwise, since no one is asked for a password.
+        // Loopback by default, because the default requires no authentication.
         application.setDefaultProperties(
                 Map.ofEntries(
                         entry("server.address", "127.0.0.1"),
@@ -38,18 +38,19 @@ public class ControllerApplication {
                         entry("spring.main.banner-mode", "off"),
                         entry("management.endpoints.web.exposure.include", "health,prometheus"),
                         entry("management.endpoint.health.probes.enabled", "true"),
-                        // A controller is ready when it accepts requests, which takes a leader.
+                        // A controller is ready when it accepts requests, which requires a quorum
+                        // leader.
                         entry(
                                 "management.endpoint.health.group.readiness.include",
                                 "readinessState,controller"),
                         entry("logging.level.org.apache.ratis", "WARN"),
                         entry("logging.level.org.hibernate", "WARN"),
-                        // The writer of the database reports its failure once.
+                        // The database writer logs its own failure once.
                         entry("logging.level.com.zaxxer.hikari.pool.ProxyConnection", "OFF"),
                         entry("logging.level.org.hibernate.orm.jdbc.error", "OFF"),
                         entry("logging.level.org.springframework.orm.jpa", "OFF"),
                         entry("logging.level.org.springframework.transaction", "OFF")));
-        // Asked before the database and the log, which would tell of it at length.
+        // Checked before the database and the log open, because their errors are much more verbose.
         application.addInitializers(context ->
                 checkFolder(
                         Path.of(

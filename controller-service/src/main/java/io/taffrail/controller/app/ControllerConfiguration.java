@@ -48,7 +48,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.PropertySource;
 
-/** A controller as beans; what a process that embeds one imports. */
+/** The controller's beans. A process that embeds a controller imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ControllerProperties.class)
 @PropertySource("classpath:io/taffrail/controller/app/defaults.properties")
@@ -105,7 +105,7 @@ public class ControllerConfiguration {
         return new JoinedControllers(properties.quorum());
     }
 
-    /** What its listener asks of its clients, and how controllers encrypt. */
+    /** The authentication on the controller's listener, and the encryption between controllers. */
     @Bean
     NodeSecurity controllerSecurity(
             ControllerProperties properties, NodeTrust trust, ObjectProvider<MetadataLog> log) {
@@ -125,7 +125,7 @@ public class ControllerConfiguration {
         return counts;
     }
 
-    /** Registered where there is a Prometheus to ask. */
+    /** The collector is registered only if there is a Prometheus registry. */
     @Bean
     ControllerScrape controllerScrape(
             MetadataLog log,
@@ -169,13 +169,13 @@ public class ControllerConfiguration {
         return new ControllerLifecycle(node, log, projection);
     }
 
-    /** Its name is what the readiness of a process counts it by. */
+    /** The readiness group refers to this indicator by its bean name. */
     @Bean
     ControllerHealth controllerHealthIndicator(MetadataLog log) {
         return new ControllerHealth(log);
     }
 
-    /** For services in the same process: the listener's port may be any free one. */
+    /** For services in the same process, because the listener may use an ephemeral port. */
     @Bean
     ControllerAddresses controllerAddresses(
             ControllerNode node, ControllerProperties properties, JoinedControllers joined) {
@@ -186,9 +186,10 @@ public class ControllerConfiguration {
     }
 
     /**
-     * The state is no longer what the log says, so whatever is decided from it is wrong. There is
-     * nothing to close in order: what counts is synced, and the next start reads it again. Metadata
-     * that this build cannot read are no bug, and their reader is told which build can.
+     * Stops the process, because the state no longer matches the log and any further decision would
+     * be wrong. A graceful shutdown is unnecessary: committed entries are synced, and the next
+     * start replays them. Metadata that this version cannot read is not a bug, so its message names
+     * the version to use.
      */
     private static void halt(Throwable broken) {
         if (broken instanceof UnreadableMetadata) {

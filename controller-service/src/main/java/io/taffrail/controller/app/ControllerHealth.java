@@ -4,7 +4,7 @@ import io.taffrail.controller.quorum.MetadataLog;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Up while the metadata log has a leader: without a leader no metadata can change. */
+/** Reports UP while the metadata log has a leader. Without one, no metadata can change. */
 public final class ControllerHealth implements HealthIndicator {
 
     private static final String NO_LEADER =

@@ -8,12 +8,12 @@ import java.io.UncheckedIOException;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the controller before everything that follows it in the same process, and stops it after
- * them; the projection is there before the log tells its first entry, and gets its last one.
+ * Starts the controller before the services that follow it in the same process, and stops it after
+ * them. The projection starts before the log publishes its first entry, and stops after the last.
  */
 public final class ControllerLifecycle implements SmartLifecycle {
 
-    /** Services that need a controller take a higher phase. */
+    /** Services that need a controller use a higher phase. */
     public static final int PHASE = 0;
 
     private final ControllerNode node;

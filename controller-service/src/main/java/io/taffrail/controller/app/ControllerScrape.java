@@ -17,9 +17,9 @@ import io.taffrail.metrics.PartitionBound.Detail;
 import java.util.Locale;
 
 /**
- * What a controller counts when Prometheus asks. Under our own names every controller says what it
- * knows; under Kafka's the one that leads speaks, and the others say 0, so that sums over the nodes
- * come out as in Kafka.
+ * Collects a controller's metrics on each Prometheus scrape. Every controller reports the Taffrail
+ * metrics. Only the active one reports Kafka's, and the others report 0, so that sums over nodes
+ * match Kafka's.
  */
 final class ControllerScrape implements MultiCollector {
 
@@ -143,7 +143,10 @@ final class ControllerScrape implements MultiCollector {
                 .is(counts.elections());
     }
 
-    /** What kafka_exporter says of replicas; brokers speak of offsets, and gateways of groups. */
+    /**
+     * The replica metrics of kafka_exporter. Brokers report its offset metrics, and gateways its
+     * group metrics.
+     */
     private void exporters(Exposition to, MetadataImage image, ClusterReading reading) {
         to.gauge("kafka_brokers", "Active brokers").is(image.brokers().size());
         Detail detail =

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controllers of a cluster that grows with {@code taffrail up --join}, as they come and go.
- * Each listens for brokers and gateways on the port below its quorum port. Any thread.
+ * Tracks the controllers of a cluster that grows with {@code taffrail up --join}. Each listens for
+ * brokers and gateways on the port below its quorum port. Thread-safe.
  */
 public final class JoinedControllers {
 
@@ -52,7 +52,7 @@ public final class JoinedControllers {
         return admitted;
     }
 
-    /** Calls the listener now, and after each change. */
+    /** Calls the listener immediately, and after each change. */
     public synchronized void listen(Consumer<List<Peer>> onChange) {
         listener = onChange;
         onChange.accept(peers);
@@ -75,7 +75,8 @@ public final class JoinedControllers {
     }
 
     /**
-     * A controller that was down during a join must accept the newcomer, which may be the leader.
+     * A controller that was down during a join must accept the new controller, which may be the
+     * leader.
      */
     private void inquire() {
         try {

@@ -16,10 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** The metadata log with a meter on it; what the image says is counted at the scrape. */
+/**
+ * Adds metrics to a metadata log. Metrics derived from the image are computed on each scrape
+ * instead.
+ */
 final class MeteredLog implements MetadataLog {
 
-    // A sync takes a millisecond or so; a change of leader takes about a second.
+    // A sync takes about a millisecond, and a leader change about a second.
     private static final Duration[] BUCKETS =
             LongStream.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000)
                     .mapToObj(Duration::ofMillis)

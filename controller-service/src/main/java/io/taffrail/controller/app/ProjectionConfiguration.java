@@ -17,8 +17,8 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 /**
- * The database of the projection. Hibernate is made ready in the background and waited for by the
- * first query, so that it does not stand between a start and its first record.
+ * The database of the projection. Hibernate initializes in the background and only the first query
+ * waits for it, so that it does not delay the first record after startup.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableJpaRepositories(
@@ -62,7 +62,8 @@ class ProjectionConfiguration {
                         "hibernate.hbm2ddl.auto",
                         "none"));
         if (properties.projectionUrl().startsWith("jdbc:postgresql:")) {
-            // Hibernate would query the server for its dialect, once, and fail for good.
+            // Otherwise Hibernate would query the server for its dialect only once, and a failure
+            // would be permanent.
             entities.getJpaPropertyMap().put("hibernate.boot.allow_jdbc_metadata_access", "false");
             entities.getJpaPropertyMap()
                     .put("jakarta.persistence.database-product-name", "PostgreSQL");

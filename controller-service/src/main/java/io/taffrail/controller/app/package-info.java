@@ -1,6 +1,6 @@
 /**
- * The controller as a Spring Boot service: properties in, beans out. The one place that knows how
- * the parts are put together in a process of their own.
+ * The controller as a Spring Boot service, which creates beans from properties. It is the only
+ * place that assembles the components into a separate process.
  */
 @NullMarked
 package io.taffrail.controller.app;

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks from time to time, while this controller leads, whether leadership has drifted away from
- * the first replicas, and asks for elections. A shell around {@link LeaderBalance}; settings are
- * read at each look, so that they can be changed at run time.
+ * On the active controller, periodically checks whether leadership has moved away from the
+ * preferred replicas, and proposes elections. It drives {@link LeaderBalance}. The settings are
+ * read on each check, so they can be changed at run time.
  */
 public final class BalanceWatch implements MetadataLog.Listener {
 
@@ -27,7 +27,9 @@ public final class BalanceWatch implements MetadataLog.Listener {
     private static final String PRINCIPAL = "Controller";
     private static final int NO_NODE = -1;
 
-    /** After a full command the rest is due; not at once, so that others get a word in. */
+    /**
+     * The delay after a full command, which lets other commands run before the remaining elections.
+     */
     private static final long MORE_MS = 1_000;
 
     private final MetadataLog log;
@@ -38,7 +40,7 @@ public final class BalanceWatch implements MetadataLog.Listener {
     private int term;
 
     /**
-     * @param defaults settings of brokers that hold unless they were changed at run time
+     * @param defaults the broker settings that apply unless they were changed at run time
      */
     public BalanceWatch(MetadataLog log, Loop loop, Map<String, String> defaults) {
         this.log = log;
@@ -72,7 +74,7 @@ public final class BalanceWatch implements MetadataLog.Listener {
                 });
     }
 
-    /** Asks for what is due, and tells in how many milliseconds to look again. */
+    /** Proposes the elections that are due, and returns the milliseconds until the next check. */
     private long look() {
         EffectiveConfigs configs = configs();
         if (!configs.brokerBoolean(BrokerConfigs.AUTO_LEADER_REBALANCE_ENABLE)) {

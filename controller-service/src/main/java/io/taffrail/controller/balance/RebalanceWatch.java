@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies {@link RebalanceRules} while this controller leads, one step at a time. */
+/** Applies {@link RebalanceRules} on the active controller, one step at a time. */
 public final class RebalanceWatch implements MetadataLog.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(RebalanceWatch.class);

@@ -1,6 +1,6 @@
 /**
- * The balance of leadership among brokers: the passing of time in, commands for elections out.
- * Owned by the controller's loop; the rule itself is with the other rules.
+ * Balances leadership among brokers by proposing elections on a timer. Owned by the controller's
+ * loop. The decision logic is with the other rules.
  */
 @NullMarked
 package io.taffrail.controller.balance;

@@ -20,8 +20,8 @@ import io.taffrail.kernel.metadata.FieldWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of commands about users, ACLs and quotas; as {@link CommandCodec}, whose tags they
- * share. Their parts are written as events write them.
+ * Encodes the commands for users, ACLs and quotas. They share the format and tags of {@link
+ * CommandCodec}, and their fields are encoded as in events.
  */
 final class AccessCommandCodec {
 
@@ -80,7 +80,7 @@ final class AccessCommandCodec {
         }
     }
 
-    /** Null for a tag that is not about access. */
+    /** Returns null if the tag is not that of an access command. */
     static @Nullable AccessCommand read(FieldReader in, int tag) {
         return switch (tag) {
             case 18 -> new AddAcls(in.list(() -> AccessCodec.readAcl(in)));

@@ -35,14 +35,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The bytes of a logged command: version, stamp, tag, fields. A tag is never given to another
- * command and its fields never change, since logs are read by later builds.
+ * Encodes a logged command: version, stamp, tag, fields. A tag is never reused and its fields never
+ * change, because later versions read the log.
  */
 public final class CommandCodec {
 
     static final int VERSION = 1;
 
-    /** Where the builds began that did not write it down. */
+    /** The initial feature level of versions that did not record it in the command. */
     private static final short UNWRITTEN_LEVEL = 4;
 
     private CommandCodec() {}

@@ -3,45 +3,45 @@ package io.taffrail.controller.command;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What deciding a command answered. */
+/** The result of applying a command. */
 public sealed interface CommandReply {
 
-    /** Refused; nothing changed. */
+    /** The command was rejected, and nothing changed. */
     record Refused(Rejected rejected) implements CommandReply {
-        public static Refused because(Rejection reason, String message, Object... values) {
+        public static Refused because(ErrorCode reason, String message, Object... values) {
             return new Refused(new Rejected(reason, message.formatted(values)));
         }
     }
 
-    /** Done, and there is no more to say. */
+    /** The command succeeded, and has no result data. */
     record Accepted() implements CommandReply {}
 
     record TopicMade(UUID topicId, int partitions, int replicationFactor) implements CommandReply {}
 
-    /** The node is registered under that epoch. */
+    /** The node is registered with that epoch. */
     record NodeAdmitted(long epoch) implements CommandReply {}
 
-    /** One outcome for each proposal, in their order. */
+    /** One outcome per proposal, in the same order. */
     record IsrOutcomes(List<IsrOutcome> outcomes) implements CommandReply {
         public IsrOutcomes {
             outcomes = List.copyOf(outcomes);
         }
     }
 
-    /** What became of each partition that was asked for. */
+    /** The outcome for each requested partition. */
     record PartitionOutcomes(List<PartitionOutcome> outcomes) implements CommandReply {
         public PartitionOutcomes {
             outcomes = List.copyOf(outcomes);
         }
     }
 
-    /** For each filter the ACLs that it has removed. */
+    /** The ACLs that each filter has removed. */
     record AclsRemoved(List<List<Acl>> byFilter) implements CommandReply {
         public AclsRemoved {
             byFilter = byFilter.stream().map(List::copyOf).toList();
@@ -61,13 +61,13 @@ public sealed interface CommandReply {
     record ProducerIds(long first, int count) implements CommandReply {}
 
     /**
-     * @param refused null when the proposal was taken
-     * @param state the partition as it now is; null when there is none
+     * @param refused null if the proposal was accepted
+     * @param state the partition's current state, or null if it does not exist
      */
     record IsrOutcome(@Nullable Rejected refused, @Nullable PartitionImage state) {}
 
     /**
-     * @param refused null when it was done
+     * @param refused null on success
      */
     record PartitionOutcome(PartitionName partition, @Nullable Rejected refused) {}
 }

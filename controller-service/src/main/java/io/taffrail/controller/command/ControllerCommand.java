@@ -17,26 +17,26 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Something that the controller is asked to decide; refused or accepted when it is applied. */
+/** A requested metadata change, which is accepted or rejected when it is applied. */
 public sealed interface ControllerCommand {
 
     /**
-     * Gives a cluster without an id its own; the first command of every log.
-     *
-     * @param level of the rules that the cluster begins at. It is written down, since a later build
-     *     that reads the log again would begin higher, and refuse the nodes that registered then
+     * Assigns an id to a new cluster. It is the first command of every log.
+     * @param level the initial feature level. It is recorded because a later version that replays
+     * the log would otherwise start at a higher level, and reject the nodes that registered at the
+     * time
      */
     record CreateCluster(short level) implements ControllerCommand {
 
-        /** At the highest level that this build supports. */
+        /** Starts at the highest level that this version supports. */
         public CreateCluster() {
             this(RulesLevels.SUPPORTED.max());
         }
     }
 
     /**
-     * @param partitions how many; ignored when {@code assignment} is given
-     * @param replicationFactor how many replicas; ignored when {@code assignment} is given
+     * @param partitions the partition count; ignored if {@code assignment} is given
+     * @param replicationFactor ignored if {@code assignment} is given
      * @param assignment the brokers of each partition, or empty to let the controller place them
      */
     record CreateTopic(
@@ -55,9 +55,9 @@ public sealed interface ControllerCommand {
     record DeleteTopic(UUID topicId) implements ControllerCommand {}
 
     /**
-     * @param total how many partitions the topic gets
+     * @param total the new partition count
      * @param assignment the brokers of each new partition, or empty to let the controller place
-     *     them
+     * them
      */
     record CreatePartitions(String topic, int total, List<List<Integer>> assignment)
             implements ControllerCommand {
@@ -67,9 +67,8 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * Changes the settings of one resource, all or none.
-     *
-     * @param replacesAll whether settings that are not named go back to their defaults
+     * Changes the settings of one resource atomically.
+     * @param replacesAll whether settings that are not listed revert to their defaults
      */
     record AlterConfigs(ConfigResource resource, List<ConfigEdit> edits, boolean replacesAll)
             implements ControllerCommand {
@@ -79,10 +78,10 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * @param clusterId the cluster that the node's data belongs to; empty when it has none yet
-     * @param levels the levels of the rules that the node supports; null while the cluster is at a
-     *     level at which that is not said
-     * @param settings the static settings for data that a broker declares; empty below level 7
+     * @param clusterId the cluster that the node's data belongs to, or empty if it has none yet
+     * @param levels the feature levels that the node supports; null while the cluster's level
+     * predates this field
+     * @param settings the data-related settings that a broker declares; empty below level 7
      */
     record RegisterNode(
             int nodeId,
@@ -114,7 +113,7 @@ public sealed interface ControllerCommand {
                     Map.of());
         }
 
-        /** A node of this build. */
+        /** A node of this version. */
         public RegisterNode(
                 int nodeId,
                 String clusterId,
@@ -142,18 +141,18 @@ public sealed interface ControllerCommand {
         }
     }
 
-    /** The node is not heard from any more, or asked to be left out. */
+    /** Fences a node that has stopped sending heartbeats, or has requested it. */
     record FenceNode(int nodeId, long epoch) implements ControllerCommand {}
 
-    /** The node is alive and has caught up with its own registration. */
+    /** Unfences a node that is alive and has caught up with its own registration. */
     record UnfenceNode(int nodeId, long epoch) implements ControllerCommand {}
 
-    /** The node wants to stop in order. */
+    /** Starts the controlled shutdown of a node. */
     record BeginShutdown(int nodeId, long epoch) implements ControllerCommand {}
 
     record UnregisterNode(int nodeId) implements ControllerCommand {}
 
-    /** A leader asks for other in-sync replicas; each partition is decided by itself. */
+    /** A leader's proposed ISR changes. Each partition is decided independently. */
     record AlterPartitions(int nodeId, long epoch, List<IsrProposal> proposals)
             implements ControllerCommand {
         public AlterPartitions {
@@ -161,7 +160,7 @@ public sealed interface ControllerCommand {
         }
     }
 
-    /** A broker reports the state of its replicas; each partition is decided by itself. */
+    /** A broker's reports on the state of its replicas. Each partition is decided independently. */
     record ReportReplicas(int nodeId, long epoch, List<ReplicaReport> reports)
             implements ControllerCommand {
         public ReportReplicas {
@@ -172,18 +171,17 @@ public sealed interface ControllerCommand {
     record AllocateProducerIds(int nodeId, long epoch) implements ControllerCommand {}
 
     /**
-     * @param level the new level; 0 switches the feature off
-     * @param mayDowngrade whether a lower level than the present one is meant
+     * @param level the new level; 0 disables the feature
+     * @param mayDowngrade whether a level below the current one is allowed
      */
     record UpdateFeature(String feature, short level, boolean mayDowngrade)
             implements ControllerCommand {}
 
     /**
-     * Leaders for partitions, each decided by itself (KIP-183, KIP-460).
-     *
-     * @param unclean whether a replica that lacks acknowledged records may lead when there is no
-     *     leader; otherwise the preferred one
-     * @param partitions which ones; null for all
+     * Elects leaders (KIP-183, KIP-460). Each partition is decided independently.
+     * @param unclean whether a partition without a leader may elect a replica that lacks
+     * acknowledged records; otherwise the preferred replica is elected
+     * @param partitions null for all
      */
     record ElectLeaders(boolean unclean, @Nullable List<PartitionName> partitions)
             implements ControllerCommand {
@@ -193,9 +191,8 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * Other replicas for partitions, each decided by itself (KIP-455).
-     *
-     * @param mayResize whether a partition may get more or fewer replicas than it has (KIP-860)
+     * Reassigns partitions (KIP-455). Each partition is decided independently.
+     * @param mayResize whether a partition's replication factor may change (KIP-860)
      */
     record ReassignPartitions(boolean mayResize, List<Reassignment> reassignments)
             implements ControllerCommand {
@@ -205,8 +202,7 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * @param target the brokers that the partition gets, the preferred leader first; null to go
-     *     back to those that it had
+     * @param target the new replicas, the preferred leader first; null to cancel the reassignment
      */
     record Reassignment(PartitionName partition, @Nullable List<Integer> target) {
         public Reassignment {
@@ -214,24 +210,24 @@ public sealed interface ControllerCommand {
         }
     }
 
-    /** What changes who may do what, and how much. */
+    /** A change to credentials, permissions or quotas. */
     sealed interface AccessCommand extends ControllerCommand {}
 
-    /** Adds ACLs, all or none; those that are there already stay as they are. */
+    /** Adds ACLs atomically. Existing ones are unchanged. */
     record AddAcls(List<Acl> acls) implements AccessCommand {
         public AddAcls {
             acls = List.copyOf(acls);
         }
     }
 
-    /** Removes every ACL that one of the filters selects when the command is decided. */
+    /** Removes every ACL that matches one of the filters when the command is applied. */
     record RemoveAcls(List<AclFilter> filters) implements AccessCommand {
         public RemoveAcls {
             filters = List.copyOf(filters);
         }
     }
 
-    /** The password of a user, for one mechanism or for several at once. */
+    /** Changes a user's password, for one or more mechanisms. */
     record ChangePassword(String user, List<CredentialEdit> edits) implements AccessCommand {
         public ChangePassword {
             edits = List.copyOf(edits);
@@ -239,11 +235,11 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * @param credential null takes it away
+     * @param credential null deletes it
      */
     record CredentialEdit(String mechanism, @Nullable ScramCredential credential) {}
 
-    /** Some quotas of one entity, all or none; the others stay. */
+    /** Changes quotas of one entity atomically. Its other quotas are unchanged. */
     record ChangeQuotas(QuotaEntity entity, List<QuotaEdit> edits) implements AccessCommand {
         public ChangeQuotas {
             edits = List.copyOf(edits);
@@ -251,22 +247,22 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * @param value null takes it away
+     * @param value null deletes it
      */
     record QuotaEdit(String key, @Nullable Double value) {}
 
     /**
-     * @param key null withdraws it
+     * @param key null revokes it
      */
     record ChangeApiKey(String id, @Nullable ApiKey key) implements AccessCommand {}
 
     record ChangeAccess(AccessChange change) implements AccessCommand {}
 
-    /** A partition, as people name it. */
+    /** A partition, identified by its topic's name. */
     record PartitionName(String topic, int partition) {}
 
     /**
-     * @param value the value to set, or the words to add or take; null to delete
+     * @param value the value to set, or the list elements to append or subtract; null to delete
      */
     record ConfigEdit(String key, Operation operation, @Nullable String value) {
         /** Kafka's operations; the last two are for lists. */
@@ -279,8 +275,9 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * @param leaderEpoch the epoch in which the sender leads
-     * @param partitionEpoch the state that the sender knows; any other is stale
+     * @param leaderEpoch the sender's leader epoch
+     * @param partitionEpoch the partition epoch that the sender knows; the proposal is stale if it
+     * has changed
      */
     record IsrProposal(
             UUID topicId,
@@ -294,7 +291,7 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * @param nodeEpoch the registration that the leader has heard from; -1 when it does not know
+     * @param nodeEpoch the replica's node epoch as last seen by the leader, or -1 if it is unknown
      */
     record IsrMember(int nodeId, long nodeEpoch) {}
 }

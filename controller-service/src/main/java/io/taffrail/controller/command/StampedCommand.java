@@ -1,4 +1,4 @@
 package io.taffrail.controller.command;
 
-/** One entry of the metadata log: a command, and what the leader knew when it took it. */
+/** One entry of the metadata log: a command, and the stamp that the leader added to it. */
 public record StampedCommand(CommandStamp stamp, ControllerCommand command) {}

@@ -1,6 +1,6 @@
 /**
- * What the controller can be asked to do, as values with bytes: a command is what the metadata log
- * keeps, and a reply is what deciding it answered. Owned by no thread; imports the kernel alone.
+ * The controller's commands and their encoding. The metadata log stores commands, and applying one
+ * yields a reply. All are values that no thread owns. The package imports only the kernel.
  */
 @NullMarked
 package io.taffrail.controller.command;

@@ -18,7 +18,7 @@ import io.taffrail.kernel.access.Account;
 import io.taffrail.kernel.access.Acl;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Principal;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The lifecycle of credentials: no API key outlives what it was derived from. */
+/** The lifecycle of credentials: no API key outlives the credential that it was derived from. */
 final class AccountRules {
 
     private static final int NAME_LENGTH_MAX = 255;
@@ -76,7 +76,7 @@ final class AccountRules {
             MetadataImage image, ApiKey key, long nowMs) {
         if (key.label().length() > NAME_LENGTH_MAX) {
             return refuse(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "the label has %d characters: use at most %d",
                     key.label().length(),
                     NAME_LENGTH_MAX);
@@ -84,7 +84,7 @@ final class AccountRules {
         return key.origin().holds(image.access(), key.user())
                 ? UserRules.changeApiKey(image, new ChangeApiKey(key.id(), key), nowMs)
                 : refuse(
-                        Rejection.SASL_AUTHENTICATION_FAILED,
+                        ErrorCode.SASL_AUTHENTICATION_FAILED,
                         "the credential of %s was revoked: authenticate again",
                         key.user());
     }
@@ -98,7 +98,8 @@ final class AccountRules {
                 .keySet()
                 .forEach(mechanism -> events.add(new CredentialChanged(user, mechanism, null)));
         for (Acl acl : access.acls()) {
-            // A denial stays, because a group from a token could otherwise grant what it denied.
+            // Deny ACLs are kept, because a group from a token could otherwise grant what they
+            // denied.
             if (command.removesAcls()
                     && acl.isAllowed()
                     && acl.principal().equals(Principal.user(user))) {
@@ -141,7 +142,9 @@ final class AccountRules {
         return new Decision<>(events, change.reply());
     }
 
-    /** Adds the deletion of all keys whose origin the decision revokes, directly or not. */
+    /**
+     * Adds the deletion of all keys whose origin the decision revokes, directly or transitively.
+     */
     static Decision<MetadataEvent, CommandReply> revokingDerivedKeys(
             MetadataImage image, Decision<MetadataEvent, CommandReply> decision) {
         List<MetadataEvent> events = new ArrayList<>(decision.events());
@@ -172,7 +175,7 @@ final class AccountRules {
         for (String name : List.of(command.group(), command.user())) {
             if (name.isBlank() || name.equals("*") || name.length() > NAME_LENGTH_MAX) {
                 return refuse(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "'%s' is not a valid user or group name: use 1 to %d characters, and no wildcard",
                         name,
                         NAME_LENGTH_MAX);
@@ -194,7 +197,7 @@ final class AccountRules {
         signedOut.values().removeIf(expiresMs -> expiresMs < nowMs);
         if (command.session().isEmpty() || signedOut.size() >= SIGNED_OUT_MAX) {
             return refuse(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "the session of %s cannot be revoked individually: change the password instead",
                     command.user());
         }
@@ -206,7 +209,7 @@ final class AccountRules {
                                 new Account(account.groups(), account.deletedMs(), signedOut))));
     }
 
-    /** What lowering the level removes, so that older versions can read a snapshot. */
+    /** The removals that a downgrade needs, so that older versions can read a snapshot. */
     static List<MetadataEvent> withdrawn(AccessImage access) {
         List<MetadataEvent> events = new ArrayList<>();
         access.accounts()
@@ -228,7 +231,7 @@ final class AccountRules {
     }
 
     private static Decision<MetadataEvent, CommandReply> refuse(
-            Rejection reason, String message, Object... values) {
+            ErrorCode reason, String message, Object... values) {
         return Decision.unchanged(Refused.because(reason, message, values));
     }
 }

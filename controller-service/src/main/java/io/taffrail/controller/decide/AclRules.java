@@ -11,7 +11,7 @@ import io.taffrail.kernel.access.AclFilter;
 import io.taffrail.kernel.access.HostRange;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which ACLs there can be, and which are removed. */
+/** Validates, adds and removes ACLs. */
 public final class AclRules {
 
     private AclRules() {}
 
-    /** Why there can be no such ACL, or nothing. */
+    /** Why the ACL is invalid, or empty. */
     public static Optional<Rejected> objection(Acl acl) {
         String name = acl.resource().name();
         boolean isOfCluster = acl.resource().kind() == ResourceKind.CLUSTER;
@@ -49,7 +49,7 @@ public final class AclRules {
     }
 
     private static Optional<Rejected> objection(String message, Object... values) {
-        return Optional.of(new Rejected(Rejection.INVALID_REQUEST, message.formatted(values)));
+        return Optional.of(new Rejected(ErrorCode.INVALID_REQUEST, message.formatted(values)));
     }
 
     static Decision<MetadataEvent, CommandReply> add(MetadataImage image, AddAcls command) {

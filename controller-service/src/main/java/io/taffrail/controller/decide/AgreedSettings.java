@@ -12,7 +12,7 @@ import io.taffrail.kernel.config.ConfigKey;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -24,15 +24,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What settings can say only from a level of the rules on: those of groups and of the controllers'
- * files, those of brokers and topics that came with that level, and a list of policies that is
- * empty. Builds of lower levels read none of them, nor users, ACLs and quotas.
+ * The settings that require a minimum feature level: group settings, the settings from the
+ * controllers' files, the broker and topic settings introduced with that level, and an empty list
+ * of policies. Versions below that level cannot read them, nor users, ACLs and quotas.
  */
 final class AgreedSettings {
 
     static final short LEVEL = 5;
 
-    /** Leaders and controllers must go by one value, so no broker has its own. */
+    /** Leaders and controllers must use the same value, so these cannot be set per broker. */
     private static final Set<String> SAME_ON_ALL_BROKERS =
             Set.of(TopicConfigs.MIN_INSYNC_REPLICAS, TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE);
 
@@ -50,7 +50,7 @@ final class AgreedSettings {
 
     private AgreedSettings() {}
 
-    /** Whether the command needs the level, whatever it would change. */
+    /** Whether the command requires the level, regardless of its values. */
     static boolean needLevel(AlterConfigs command) {
         return switch (command.resource().type()) {
             case GROUP, CONTROLLER -> true;
@@ -59,13 +59,13 @@ final class AgreedSettings {
         };
     }
 
-    /** Whether builds of lower levels refuse that setting of brokers. */
+    /** Whether versions below the level reject this broker setting. */
     private static boolean isNew(String name) {
         ConfigKey key = BrokerConfigs.all().find(name);
         return key != null && (!key.use().hasEffect() || NEW_WITH_AN_EFFECT.contains(name));
     }
 
-    /** The refusal of settings that the cluster's level does not know yet, or nothing. */
+    /** Rejects settings that the cluster's level does not support yet, or returns empty. */
     static Optional<Rejected> premature(MetadataImage image, Map<String, String> settings) {
         if (image.featureLevel(FeatureRules.RULES) >= LEVEL) {
             return Optional.empty();
@@ -74,7 +74,7 @@ final class AgreedSettings {
                 .filter(AgreedSettings::isNewOfTopics)
                 .map(setting ->
                         new Rejected(
-                                Rejection.INVALID_CONFIG,
+                                ErrorCode.INVALID_CONFIG,
                                 "%s can be %s only from %s level %d, but the cluster is at level %d: raise the level first"
                                         .formatted(
                                                 setting.getKey(),
@@ -92,8 +92,8 @@ final class AgreedSettings {
     }
 
     /**
-     * Why a setting must not be given to a single broker, or nothing. For commands that are not
-     * logged yet: earlier builds took it.
+     * Why a setting cannot be set for a single broker, or empty. Checked only before a command is
+     * logged, because earlier versions accepted it.
      */
     static Optional<Refused> ofOneBroker(ControllerCommand command) {
         if (!(command instanceof AlterConfigs alter)
@@ -106,16 +106,15 @@ final class AgreedSettings {
                 .filter(edit -> SAME_ON_ALL_BROKERS.contains(edit.key()))
                 .map(edit ->
                         Refused.because(
-                                Rejection.INVALID_CONFIG,
+                                ErrorCode.INVALID_CONFIG,
                                 "%s must be the same on all brokers: set it cluster-wide, or on a topic",
                                 edit.key()))
                 .findFirst();
     }
 
     /**
-     * What a lower level takes away; or the refusal, when people would miss it.
-     *
-     * @return events that remove what the controllers have written down themselves
+     * The removals that a downgrade needs.
+     * @return events that remove the settings that the controllers have recorded themselves
      */
     static List<MetadataEvent> withdrawn(MetadataImage image) {
         var events = new ArrayList<MetadataEvent>();
@@ -125,12 +124,12 @@ final class AgreedSettings {
         return events;
     }
 
-    /** Why the level cannot be lowered: settings that people gave and lower levels cannot read. */
+    /** Why the level cannot be lowered: settings made by users that lower levels cannot read. */
     static Optional<CommandReply.Refused> inTheWay(MetadataImage image) {
         if (!image.access().isEmpty()) {
             return Optional.of(
                     Refused.because(
-                            Rejection.INVALID_UPDATE_VERSION,
+                            ErrorCode.INVALID_UPDATE_VERSION,
                             "users, ACLs and quotas are not supported below %s %d: delete them first",
                             FeatureRules.RULES,
                             LEVEL));
@@ -147,7 +146,7 @@ final class AgreedSettings {
                 if (isUnreadable) {
                     return Optional.of(
                             Refused.because(
-                                    Rejection.INVALID_UPDATE_VERSION,
+                                    ErrorCode.INVALID_UPDATE_VERSION,
                                     "%s of %s is not supported below %s %d: delete that setting first",
                                     setting.getKey(),
                                     resource,
@@ -159,7 +158,7 @@ final class AgreedSettings {
         return Optional.empty();
     }
 
-    /** Whether builds of lower levels refuse that of a topic. */
+    /** Whether versions below the level reject this topic setting. */
     private static boolean isNewOfTopics(Map.Entry<String, String> setting) {
         return isEmptyList(setting) || SchemaConfigs.contains(setting.getKey());
     }

@@ -11,7 +11,7 @@ import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.RebalanceConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -30,8 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How brokers and gateways join, leave, and are shut out. A node's epoch is the index of its
- * registration: what an earlier incarnation still sends is refused by it.
+ * The rules for registering, fencing and removing brokers and gateways. A node's epoch is the log
+ * index of its registration, and is used to reject requests from earlier incarnations.
  */
 public final class BrokerRules {
 
@@ -41,11 +41,11 @@ public final class BrokerRules {
             MetadataImage image, RegisterNode command, long index) {
         int id = command.nodeId();
         if (id < 0) {
-            return refuse(Rejection.INVALID_REQUEST, "node id %d is negative", id);
+            return refuse(ErrorCode.INVALID_REQUEST, "node id %d is negative", id);
         }
         if (!command.clusterId().isEmpty() && !command.clusterId().equals(image.clusterId())) {
             return refuse(
-                    Rejection.INCONSISTENT_CLUSTER_ID,
+                    ErrorCode.INCONSISTENT_CLUSTER_ID,
                     "node %d has data from cluster %s, but this is cluster %s: point it to its own controller,"
                             + " or give it an empty directory",
                     id,
@@ -58,7 +58,7 @@ public final class BrokerRules {
         }
         if (RebalanceRules.isOfDecommissioned(image, command)) {
             return refuse(
-                    Rejection.POLICY_VIOLATION,
+                    ErrorCode.POLICY_VIOLATION,
                     "broker %d was decommissioned: start it with empty log directories",
                     id);
         }
@@ -68,7 +68,7 @@ public final class BrokerRules {
         }
         if (present != null && !present.fenced() && isSecondProcess(present, command)) {
             return refuse(
-                    Rejection.DUPLICATE_BROKER_REGISTRATION,
+                    ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                     "node %d is already running at %s: stop it, or give this node another id",
                     id,
                     present.endpoints());
@@ -150,16 +150,16 @@ public final class BrokerRules {
             MetadataImage image, UnregisterNode command) {
         if (image.node(command.nodeId()) == null) {
             return refuse(
-                    Rejection.BROKER_ID_NOT_REGISTERED,
+                    ErrorCode.BROKER_ID_NOT_REGISTERED,
                     "node %d is not registered",
                     command.nodeId());
         }
         // A decommission was checked when it started, and its node may have left the quorum.
         Optional<String> objection = ClusterSettings.removalObjection(image, command.nodeId());
         if (objection.isPresent() && !RebalanceConfigs.isDecommissioned(image, command.nodeId())) {
-            return refuse(Rejection.INVALID_REQUEST, "%s", objection.get());
+            return refuse(ErrorCode.INVALID_REQUEST, "%s", objection.get());
         }
-        // It may come back with an empty disk, so nothing of it is counted on.
+        // The node may return with an empty disk, so none of its replicas stays in an ISR or ELR.
         var events = new ArrayList<MetadataEvent>();
         events.add(new NodeUnregistered(command.nodeId()));
         events.addAll(ElectionRules.whenGone(image, command.nodeId(), ChangeReason.LEADER_FENCED));
@@ -182,13 +182,15 @@ public final class BrokerRules {
                 : Optional.empty();
     }
 
-    /** The refusal of a request that another registration of the node sent, if it is one. */
+    /**
+     * Rejects a request from an unregistered node or another registration of it, or returns empty.
+     */
     static Optional<Refused> staleness(MetadataImage image, int nodeId, long epoch) {
         NodeImage node = image.node(nodeId);
         if (node == null) {
             return Optional.of(
                     Refused.because(
-                            Rejection.BROKER_ID_NOT_REGISTERED,
+                            ErrorCode.BROKER_ID_NOT_REGISTERED,
                             "node %d is not registered: register it first",
                             nodeId));
         }
@@ -196,14 +198,17 @@ public final class BrokerRules {
                 ? Optional.empty()
                 : Optional.of(
                         Refused.because(
-                                Rejection.STALE_BROKER_EPOCH,
+                                ErrorCode.STALE_BROKER_EPOCH,
                                 "node %d sent epoch %d, but is registered with epoch %d: register again",
                                 nodeId,
                                 epoch,
                                 node.epoch()));
     }
 
-    /** The same process with the same facts, asking again: it keeps its epoch and what it leads. */
+    /**
+     * Whether the same process repeats an identical registration. It then keeps its epoch and
+     * leaderships.
+     */
     private static boolean isRetry(NodeImage present, RegisterNode command) {
         return present.incarnationId().equals(command.incarnationId())
                 && present.endpoints().equals(command.endpoints())
@@ -226,8 +231,9 @@ public final class BrokerRules {
     }
 
     /**
-     * Whether the registered process may still run. Not when it is this very process, and not when
-     * this one has its directory: a directory is locked by the process that uses it.
+     * Whether the registered process may still be running. It is not another process if the
+     * incarnation ids match, and it has exited if the new process has its directory, because a
+     * directory is locked while it is in use.
      */
     private static boolean isSecondProcess(NodeImage present, RegisterNode command) {
         boolean isSameProcess = present.incarnationId().equals(command.incarnationId());
@@ -251,7 +257,7 @@ public final class BrokerRules {
     }
 
     private static Decision<MetadataEvent, CommandReply> refuse(
-            Rejection reason, String message, Object... values) {
+            ErrorCode reason, String message, Object... values) {
         return Decision.unchanged(Refused.because(reason, message, values));
     }
 }

@@ -32,7 +32,7 @@ final class ClusterSettingsRules {
         this.index = index;
     }
 
-    /** The decision, followed by the changes of settings and the elections that it causes. */
+    /** Appends the setting changes and the elections that the decision causes. */
     static Decision<MetadataEvent, CommandReply> completing(
             MetadataImage before,
             long index,

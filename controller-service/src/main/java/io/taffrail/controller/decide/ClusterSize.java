@@ -4,26 +4,25 @@ import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Optional;
 
 /**
- * How many partitions a cluster may have. Every node keeps the metadata of all of them, so what is
- * too much for one is too much for all. It is refused before it is logged: controllers may have
- * heaps of different sizes, and must decide alike.
- *
- * @param partitionsMax of all topics together
+ * The limit on a cluster's partition count. Every node keeps the metadata of all partitions, so the
+ * limit of one node applies to the whole cluster. It is checked before a command is logged, because
+ * controllers may have different heap sizes and must apply the log identically.
+ * @param partitionsMax the limit for all topics together
  */
 public record ClusterSize(int partitionsMax) {
 
-    /** A node of all services in one keeps a third of it for an unused partition. */
+    /** A node that runs all services uses about a third of this for an idle partition. */
     private static final int PARTITION_BYTES = 8 * 1024;
 
     /**
-     * @param heapBytes the most that this controller's heap may grow to; that of brokers and
-     *     gateways is taken to be as large
+     * @param heapBytes this controller's maximum heap size; brokers and gateways are assumed to
+     * have as much
      */
     public static ClusterSize of(long heapBytes) {
         return new ClusterSize(
@@ -31,9 +30,8 @@ public record ClusterSize(int partitionsMax) {
     }
 
     /**
-     * Why the command must not be logged, or nothing when it may.
-     *
-     * @param underWay partitions that were asked for and are not in the image yet
+     * Why the command must not be logged, or empty if it may.
+     * @param underWay partitions that were requested and are not in the image yet
      */
     public Optional<Refused> objection(
             MetadataImage image, ControllerCommand command, long underWay) {
@@ -50,7 +48,7 @@ public record ClusterSize(int partitionsMax) {
                 ? Optional.empty()
                 : Optional.of(
                         Refused.because(
-                                Rejection.POLICY_VIOLATION,
+                                ErrorCode.POLICY_VIOLATION,
                                 "the cluster has %d partitions, and %d more would exceed the limit of %d for its nodes'"
                                         + " heaps: delete topics, request fewer partitions, or increase the heap on all nodes"
                                         + " (TAFFRAIL_HEAP)",
@@ -59,7 +57,7 @@ public record ClusterSize(int partitionsMax) {
                                 partitionsMax));
     }
 
-    /** How many partitions there are more when the command is done. */
+    /** The number of partitions that the command adds. */
     public static long added(MetadataImage image, ControllerCommand command) {
         return switch (command) {
             case CreateTopic topic ->

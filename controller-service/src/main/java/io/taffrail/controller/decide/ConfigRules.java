@@ -12,7 +12,7 @@ import io.taffrail.kernel.config.ConfigType;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether settings may be changed; the result is judged as a whole, and taken whole or not at all.
+ * Validates and applies setting changes. The result is validated as a whole and applied atomically.
  */
 final class ConfigRules {
 
@@ -66,7 +66,7 @@ final class ConfigRules {
                     case TOPIC -> TopicConfigs.refusal(after);
                     case BROKER -> BrokerConfigs.refusalOfChange(after);
                     case GROUP -> QueueRules.conclude(image, after);
-                    // What they start with has been checked when they started.
+                    // The controllers validated these settings at startup.
                     case CONTROLLER -> Optional.empty();
                 };
         return refusal.<Decision<MetadataEvent, CommandReply>>map(
@@ -98,20 +98,20 @@ final class ConfigRules {
                     image.topic(resource.name()) != null
                             ? Optional.empty()
                             : rejected(
-                                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                     "topic %s does not exist",
                                     resource.name());
             case BROKER ->
                     resource.name().isEmpty() || isRegistered(image, resource.name())
                             ? Optional.empty()
                             : rejected(
-                                    Rejection.BROKER_ID_NOT_REGISTERED,
+                                    ErrorCode.BROKER_ID_NOT_REGISTERED,
                                     "broker '%s' is not registered: specify a registered broker, or none for all brokers",
                                     resource.name());
             case GROUP ->
                     resource.name().isEmpty()
                             ? rejected(
-                                    Rejection.INVALID_REQUEST,
+                                    ErrorCode.INVALID_REQUEST,
                                     "the group name is missing: specify the group to configure")
                             : Optional.empty();
             case CONTROLLER -> Optional.empty();
@@ -128,7 +128,7 @@ final class ConfigRules {
         boolean isOfAll = resource.equals(ConfigResource.ALL_BROKERS);
         if (isOfAll && edit.key().equals(BrokerConfigs.BROKER_DRAIN)) {
             return rejected(
-                    Rejection.INVALID_CONFIG,
+                    ErrorCode.INVALID_CONFIG,
                     "%s cannot be set for all brokers, because no broker would be left to lead: specify one broker",
                     edit.key());
         }
@@ -137,7 +137,7 @@ final class ConfigRules {
             case SET -> {
                 if (edit.value() == null) {
                     yield rejected(
-                            Rejection.INVALID_CONFIG,
+                            ErrorCode.INVALID_CONFIG,
                             "no value was given for %s: specify one, or delete the setting",
                             edit.key());
                 }
@@ -156,7 +156,7 @@ final class ConfigRules {
             ConfigEdit edit, @Nullable ConfigKey key, Map<String, String> settings) {
         if (key == null || key.type() != ConfigType.LIST) {
             return rejected(
-                    Rejection.INVALID_CONFIG,
+                    ErrorCode.INVALID_CONFIG,
                     "%s is not a list: set it instead of appending to it or subtracting from it",
                     edit.key());
         }
@@ -200,7 +200,7 @@ final class ConfigRules {
         };
     }
 
-    private static Optional<Rejected> rejected(Rejection reason, String message, Object... values) {
+    private static Optional<Rejected> rejected(ErrorCode reason, String message, Object... values) {
         return Optional.of(new Rejected(reason, message.formatted(values)));
     }
 }

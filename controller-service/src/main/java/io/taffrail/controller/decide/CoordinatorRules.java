@@ -30,19 +30,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which gateway owns each shard, which is a partition of a coordinated topic. Only active gateways
- * that Kafka's clients can reach own any, each as many as the others or one more, and a shard moves
- * only when that asks for it. A change of owner raises the leader epoch of the partition, whose
- * leader stays.
+ * Assigns each partition of a coordinated topic to a gateway. Only active gateways with a Kafka
+ * listener own any, their counts differ by at most one, and a partition moves only when that
+ * requires it. A change of owner increments the partition's leader epoch without changing its
+ * leader.
  *
- * <p>A pure function of the gateways and what each owns: it runs behind every decision that bears
- * on either, and says nothing when all is as it should be.
+ * <p>The assignment is a pure function of the gateways and their current partitions. It runs after
+ * every decision that affects either, and adds no events if nothing has to move.
  */
 final class CoordinatorRules {
 
     private CoordinatorRules() {}
 
-    /** The decision with the owners changed that it makes necessary, whatever rule it is by. */
+    /** Appends the coordinator changes that the decision requires. */
     static Decision<MetadataEvent, CommandReply> completing(
             MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
         if (decision.events().stream().noneMatch(CoordinatorRules::bearsOnOwners)) {
@@ -94,7 +94,7 @@ final class CoordinatorRules {
         return NodeRole.of(nodeId) == NodeRole.GATEWAY;
     }
 
-    /** The gateways that may own shards, by id. */
+    /** The ids of the gateways that may own coordinator partitions, in ascending order. */
     private static List<Integer> owners(MetadataImage image) {
         return image.nodes().stream()
                 .filter(node -> isGateway(node.id()) && node.isActive())
@@ -122,7 +122,7 @@ final class CoordinatorRules {
         }
     }
 
-    /** The owner of each shard; none are named without a gateway. */
+    /** The owner of each coordinator partition, or an empty map without a gateway. */
     private static Map<Integer, Integer> wantedOwners(TopicImage topic, List<Integer> owners) {
         if (owners.isEmpty()) {
             return Map.of();
@@ -148,8 +148,8 @@ final class CoordinatorRules {
     }
 
     /**
-     * Takes from gateways that own more than their share. Where the shares cannot be equal, the
-     * larger ones go to who owns the most already: so the fewest move.
+     * Takes partitions from gateways that own more than their share. If the shares cannot be equal,
+     * the larger ones go to the gateways that already own the most, which minimizes moves.
      */
     private static List<Integer> beyondTheirShare(
             TreeMap<Integer, Deque<Integer>> owned, int shards) {
@@ -167,7 +167,7 @@ final class CoordinatorRules {
         return taken;
     }
 
-    /** Of several with as few, the one with the lowest id. */
+    /** The partitions of the gateway that owns the fewest. The lowest id breaks ties. */
     private static Deque<Integer> ofTheFewest(TreeMap<Integer, Deque<Integer>> owned) {
         return owned.values().stream().min(Comparator.comparing(Deque::size)).orElseThrow();
     }

@@ -28,7 +28,7 @@ import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.controller.command.StampedCommand;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ClusterCreated;
@@ -39,18 +39,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends each command to its rule. Every controller runs this on the same log, so its outcome may
- * depend on nothing but its arguments.
+ * Dispatches each command to its rule. Every controller runs this on the same log, so the outcome
+ * must depend only on the arguments.
  */
 public final class Decider {
 
-    /** How many ids a node gets at a time: few enough to waste, enough to rarely ask. */
+    /**
+     * The size of a producer id block: small enough to waste, and large enough to be requested
+     * rarely.
+     */
     static final int PRODUCER_IDS_COUNT = 1000;
 
     private Decider() {}
 
     /**
-     * @param index where the command stands in the log; becomes the epoch of a node that registers
+     * @param index the command's log index, which becomes the epoch of a node that registers
      */
     public static Decision<MetadataEvent, CommandReply> decide(
             MetadataImage image, long index, StampedCommand stamped) {
@@ -117,13 +120,12 @@ public final class Decider {
         if (stale.isPresent()) {
             return Decision.unchanged(stale.get());
         }
-        // One block for each millisecond, so that restored metadata repeats no id. They stay below
-        // 2^53.
+        // One block per millisecond, so that restored metadata repeats no id. Ids stay below 2^53.
         long floor = image.hasReplicaReports() ? nowMs * PRODUCER_IDS_COUNT : 0;
         long first = Math.max(image.nextProducerId(), floor);
         if (first > Long.MAX_VALUE - PRODUCER_IDS_COUNT) {
             return Decision.unchanged(
-                    Refused.because(Rejection.UNKNOWN_SERVER_ERROR, "producer ids are exhausted"));
+                    Refused.because(ErrorCode.UNKNOWN_SERVER_ERROR, "producer ids are exhausted"));
         }
         return new Decision<>(
                 List.of(new ProducerIdsAllocated(command.nodeId(), first, PRODUCER_IDS_COUNT)),

@@ -20,10 +20,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brokers that are being drained ({@code broker.drain}): an operator is about to stop them, or does
- * not trust them. They go on replicating, so that nothing is copied and nothing is missing when
- * they are wanted again. A partition that no other could lead stays with them until one can: being
- * led by a broker that is to go beats not being led.
+ * Moves leadership off draining brokers ({@code broker.drain}), which an operator is about to stop
+ * or does not trust. They keep replicating, so nothing has to be copied when the drain ends. A
+ * partition that no other replica can lead keeps its leader until one can, because a draining
+ * leader is better than none.
  */
 final class DrainRules {
 
@@ -43,7 +43,7 @@ final class DrainRules {
         return BrokerConfigs.isDraining(image, nodeId);
     }
 
-    /** The decision with the leaderships moved that it lets be moved, whatever rule it is by. */
+    /** Appends the leadership moves that the decision makes possible. */
     static Decision<MetadataEvent, CommandReply> completing(
             MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
         boolean bearsOnLeaders =
@@ -125,7 +125,10 @@ final class DrainRules {
         }
     }
 
-    /** One that stays, in step and alive; rather not one that a reassignment takes away. */
+    /**
+     * Chooses an active in-sync replica that is not draining, preferably one that no reassignment
+     * removes.
+     */
     private static @Nullable Integer successor(
             MetadataImage image, PartitionImage partition, Set<Integer> draining) {
         var candidates = new ArrayList<>(partition.targetReplicas());

@@ -14,9 +14,10 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elects leaders when nodes go and come: a replica in sync, or else an eligible one, for either has
- * every acknowledged record; where none of them is alive the partition waits without a leader. Only
- * a topic that says so ({@code unclean.leader.election.enable}) gives records up to go on.
+ * Elects leaders when nodes leave and return. It chooses an in-sync replica, or else an eligible
+ * one, because both have every acknowledged record. If none is active, the partition stays without
+ * a leader. Only a topic with {@code unclean.leader.election.enable} accepts losing records to stay
+ * available.
  */
 final class ElectionRules {
 
@@ -30,12 +31,12 @@ final class ElectionRules {
         this.draining = DrainRules.draining(image);
     }
 
-    /** A partition after an election, and how it came about. */
+    /** A partition after an election, and the reason for the change. */
     record Elected(PartitionImage partition, ChangeReason reason) {}
 
     /**
-     * What changes when the node serves no more: it leaves every ISR that has another member, and
-     * each partition that it leads gets another leader, or none.
+     * The changes when a node stops serving: it leaves every ISR that has another member, and each
+     * partition that it leads gets another leader, or none.
      */
     static List<MetadataEvent> whenGone(MetadataImage image, int nodeId, ChangeReason ofLeader) {
         var rules = new ElectionRules(image);
@@ -45,7 +46,7 @@ final class ElectionRules {
                         : null);
     }
 
-    /** What changes when the node serves again: it leads what waited for it. */
+    /** The changes when a node is unfenced: it leads the leaderless partitions that it can. */
     static List<MetadataEvent> whenBack(MetadataImage image, int nodeId) {
         var rules = new ElectionRules(image);
         return rules.changes((topic, partition) ->
@@ -61,8 +62,8 @@ final class ElectionRules {
     }
 
     /**
-     * What changes when a node comes back without what it had: nothing of its past counts. A
-     * partition that has no other replica keeps it, because no other could ever lead.
+     * The changes when a node has lost its logs: it leaves every ISR and ELR. A partition with no
+     * other replica keeps it, because it could otherwise never have a leader.
      */
     static List<MetadataEvent> whenLost(MetadataImage image, int nodeId) {
         var rules = new ElectionRules(image);
@@ -89,7 +90,10 @@ final class ElectionRules {
         });
     }
 
-    /** What changes when settings do: who may no longer be eligible, and who may lead uncleanly. */
+    /**
+     * The changes after a configuration change: ELRs that are cleared, and unclean elections that
+     * become possible.
+     */
     static List<MetadataEvent> whenConfigured(MetadataImage after) {
         var rules = new ElectionRules(after);
         return rules.changes((topic, partition) -> {
@@ -112,8 +116,8 @@ final class ElectionRules {
     }
 
     /**
-     * The partition under any live replica, also one that may lack acknowledged records; null when
-     * no replica is alive.
+     * Elects any active replica, even one that may lack acknowledged records. Returns null if no
+     * replica is active.
      */
     static @Nullable Elected uncleanly(
             MetadataImage image, String topic, PartitionImage partition) {
@@ -131,14 +135,16 @@ final class ElectionRules {
                         true);
     }
 
-    /** The partition without that replica in its ISR and ELR, and with another leader if it led. */
+    /**
+     * Removes the replica from the partition's ISR and ELR, and replaces it if it was the leader.
+     */
     PartitionImage disqualify(String topic, PartitionImage partition, int nodeId) {
         List<Integer> isr = except(partition.isr(), nodeId);
         List<Integer> elr = except(partition.elr(), nodeId);
         if (partition.leader() != nodeId) {
             return partition.withIsr(isr, elr);
         }
-        // From the state without the replica, or it would pass from the ISR to the ELR.
+        // Start from the state without the replica, or it would move from the ISR to the ELR.
         Elected elected =
                 elect(
                         topic,
@@ -180,7 +186,7 @@ final class ElectionRules {
     private @Nullable Elected without(
             String topic, PartitionImage partition, int nodeId, ChangeReason ofLeader) {
         List<Integer> others = except(partition.isr(), nodeId);
-        // The last one stays named: it has everything, and waits to be back.
+        // The last replica stays in the ISR, because it has all records.
         List<Integer> isr = others.isEmpty() ? partition.isr() : others;
         List<Integer> elr = eligible.beside(topic, partition, isr);
         if (partition.leader() != nodeId) {
@@ -196,14 +202,15 @@ final class ElectionRules {
                         elr,
                         id -> id != nodeId && eligible.isActive(id),
                         ofLeader);
-        // Without a successor the epoch rises all the same, so that the old leader is fenced.
+        // The epoch is incremented even without a successor, so that the old leader is fenced.
         return elected != null
                 ? elected
                 : new Elected(partition.withLeader(PartitionImage.NO_LEADER, isr, elr), ofLeader);
     }
 
     /**
-     * The first in the order of preference that has everything and can; null when there is none.
+     * Elects the first replica in preference order that has all records and can lead, or returns
+     * null.
      */
     private @Nullable Elected elect(
             String topic,
@@ -245,7 +252,7 @@ final class ElectionRules {
                         ChangeReason.UNCLEAN_LEADER_ELECTED);
     }
 
-    /** A broker that is being drained comes last. */
+    /** Draining brokers come last. */
     private @Nullable Integer first(PartitionImage partition, IntPredicate wanted) {
         Integer drained = null;
         for (int id : partition.replicas()) {

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Which replicas outside of the ISR have everything that was acknowledged (KIP-966). While fewer
- * than {@code min.insync.replicas} are in sync the high watermark stands still, so a replica that
- * leaves the ISR then lacks nothing, and may lead when none in the ISR can.
+ * Computes the eligible leader replicas (KIP-966): replicas outside the ISR that have all
+ * acknowledged records. While fewer than {@code min.insync.replicas} are in sync, the high
+ * watermark does not advance, so a replica that leaves the ISR then lacks nothing, and may lead if
+ * no in-sync replica can.
  *
- * <p>The minimum is the cluster's view of it: were a leader to go by a smaller one of its own, it
- * would acknowledge what an eligible replica lacks.
+ * <p>The minimum is the cluster-wide value. A leader that used a lower value of its own would
+ * acknowledge records that an eligible replica lacks.
  */
 final class EligibleReplicas {
 
@@ -27,17 +28,12 @@ final class EligibleReplicas {
         this.configs = EffectiveConfigs.ofCluster(image);
     }
 
-    /**
-     * The eligible replicas beside that ISR, when it takes the place of the partition's present
-     * one.
-     */
+    /** The ELR that results when the given ISR replaces the partition's current one. */
     List<Integer> beside(String topic, PartitionImage present, List<Integer> newIsr) {
         return among(topic, present, present.replicas(), present.addingReplicas(), newIsr);
     }
 
-    /**
-     * Who of the given replicas is eligible beside that ISR, when they replace the present ones.
-     */
+    /** The ELR that results when the given replicas and ISR replace the current ones. */
     List<Integer> among(
             String topic,
             PartitionImage present,
@@ -52,7 +48,7 @@ final class EligibleReplicas {
                         .toList();
     }
 
-    /** As many as must be in sync for the high watermark to move. */
+    /** The number of in-sync replicas that the high watermark needs to advance. */
     int neededInSync(String topic, PartitionImage partition) {
         return neededInSync(topic, partition.replicas(), partition.addingReplicas());
     }

@@ -12,7 +12,7 @@ import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.ClusterSettings;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
@@ -25,16 +25,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which features may be finalized at which level. A rule that changes its mind does so behind the
- * level of {@link #RULES}, so that controllers of two builds never decide one command differently:
- * first every node gets the new build, then the level is raised, and only then the new rule counts.
+ * Validates feature levels. A change to a rule is gated by the level of {@link #RULES}, so that
+ * controllers of two versions never decide a command differently: all nodes are upgraded, then the
+ * level is raised, and only then does the new rule apply.
  *
- * <p>What this build cannot do is refused before it is logged. Were it refused when it is applied,
- * a build that can would decide differently; so a controller that meets it there stops.
+ * <p>A level that this version does not support is rejected before it is logged. Rejecting it when
+ * it is applied would diverge from a version that supports it, so a controller that finds it in the
+ * log stops.
  */
 public final class FeatureRules {
 
-    /** The version of the rules themselves. */
+    /** The feature that versions the rules themselves. */
     public static final String RULES = RulesLevels.FEATURE;
 
     public static final short RULES_LEVEL_MIN = RulesLevels.SUPPORTED.min();
@@ -43,7 +44,7 @@ public final class FeatureRules {
 
     static final short LEVEL_OF_DRAIN = 2;
 
-    /** From here on, a node that registers says which levels it supports. */
+    /** From this level on, a node's registration includes the levels that it supports. */
     public static final short LEVEL_OF_SAID_LEVELS = 2;
 
     private static final RulesLevels FIRST = new RulesLevels((short) 1, (short) 1);
@@ -51,9 +52,8 @@ public final class FeatureRules {
     private FeatureRules() {}
 
     /**
-     * Why the command must not be logged, or nothing when it may: because the cluster's level is
-     * too low for it, because it asks for a level that this build does not support, or because it
-     * would damage an internal topic.
+     * Why the command must not be logged, or empty if it may: the cluster's level is too low, it
+     * requests a level that this version does not support, or it would damage an internal topic.
      */
     public static Optional<Refused> objection(MetadataImage image, ControllerCommand command) {
         return command instanceof UpdateFeature update
@@ -68,7 +68,7 @@ public final class FeatureRules {
                         .or(() -> StateTopicRules.objection(image, command));
     }
 
-    /** The refusal of a command that counts only from a higher level on. */
+    /** Rejects a command that requires a higher level, or returns empty. */
     static Optional<Refused> premature(MetadataImage image, ControllerCommand command) {
         short needed = levelNeeded(command);
         short present = image.featureLevel(RULES);
@@ -76,7 +76,7 @@ public final class FeatureRules {
                 ? Optional.empty()
                 : Optional.of(
                         Refused.because(
-                                Rejection.UNSUPPORTED_VERSION,
+                                ErrorCode.UNSUPPORTED_VERSION,
                                 "this operation requires %s level %d, but the cluster is at level %d: upgrade all nodes,"
                                         + " then run kafka-features upgrade --feature %s=%d",
                                 RULES,
@@ -86,7 +86,10 @@ public final class FeatureRules {
                                 needed));
     }
 
-    /** Why a node of those levels may not take part; null levels are those of the first build. */
+    /**
+     * Why a node with those levels may not register, or empty. Null levels are those of the first
+     * version.
+     */
     static Optional<Refused> misfit(MetadataImage image, int nodeId, @Nullable RulesLevels levels) {
         RulesLevels supported = levels == null ? FIRST : levels;
         short present = image.featureLevel(RULES);
@@ -94,7 +97,7 @@ public final class FeatureRules {
                 ? Optional.empty()
                 : Optional.of(
                         Refused.because(
-                                Rejection.UNSUPPORTED_VERSION,
+                                ErrorCode.UNSUPPORTED_VERSION,
                                 "node %d supports %s %s, but the cluster is at level %d: start it with the version that the"
                                         + " cluster runs",
                                 nodeId,
@@ -212,6 +215,6 @@ public final class FeatureRules {
     }
 
     private static Refused refused(String message, Object... values) {
-        return Refused.because(Rejection.INVALID_UPDATE_VERSION, message, values);
+        return Refused.because(ErrorCode.INVALID_UPDATE_VERSION, message, values);
     }
 }

@@ -8,7 +8,7 @@ import io.taffrail.controller.command.ControllerCommand.AlterPartitions;
 import io.taffrail.controller.command.ControllerCommand.IsrMember;
 import io.taffrail.controller.command.ControllerCommand.IsrProposal;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -25,9 +25,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a leader may change its in-sync replicas. The partition epoch refuses what was sent
- * before the last change, and a replica's node epoch refuses one that restarted since the leader
- * heard from it (KIP-841, KIP-903): either could bring a replica into the ISR that lacks records.
+ * Validates a leader's ISR changes. The partition epoch rejects a proposal sent before the last
+ * change, and the node epoch rejects a replica that has restarted since the leader last heard from
+ * it (KIP-841, KIP-903). Either could add a replica that lacks records to the ISR.
  */
 final class IsrRules {
 
@@ -51,7 +51,7 @@ final class IsrRules {
             if (refusal == null && isSecond) {
                 refusal =
                         rejected(
-                                Rejection.INVALID_REQUEST,
+                                ErrorCode.INVALID_REQUEST,
                                 "partition %d of topic %s is listed twice",
                                 proposal.partition(),
                                 proposal.topicId());
@@ -92,7 +92,7 @@ final class IsrRules {
         return changed;
     }
 
-    /** The last replica that a reassignment waits for may have come. */
+    /** Completes a reassignment if its last pending replica has joined the ISR. */
     private static PartitionImage completed(
             MetadataImage image,
             TopicImage topic,
@@ -114,18 +114,18 @@ final class IsrRules {
             @Nullable PartitionImage present) {
         if (image.topic(proposal.topicId()) == null) {
             return rejected(
-                    Rejection.UNKNOWN_TOPIC_ID, "topic %s does not exist", proposal.topicId());
+                    ErrorCode.UNKNOWN_TOPIC_ID, "topic %s does not exist", proposal.topicId());
         }
         if (present == null) {
             return rejected(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic %s has no partition %d",
                     proposal.topicId(),
                     proposal.partition());
         }
         if (present.leader() != leaderId || proposal.leaderEpoch() < present.leaderEpoch()) {
             return rejected(
-                    Rejection.FENCED_LEADER_EPOCH,
+                    ErrorCode.FENCED_LEADER_EPOCH,
                     "node %d sent leader epoch %d, but node %d is the leader in epoch %d",
                     leaderId,
                     proposal.leaderEpoch(),
@@ -134,14 +134,14 @@ final class IsrRules {
         }
         if (proposal.leaderEpoch() > present.leaderEpoch()) {
             return rejected(
-                    Rejection.NOT_CONTROLLER,
+                    ErrorCode.NOT_CONTROLLER,
                     "leader epoch %d is ahead of this controller's %d: send the request to the active controller",
                     proposal.leaderEpoch(),
                     present.leaderEpoch());
         }
         if (proposal.partitionEpoch() != present.partitionEpoch()) {
             return rejected(
-                    Rejection.INVALID_UPDATE_VERSION,
+                    ErrorCode.INVALID_UPDATE_VERSION,
                     "the proposal is for partition epoch %d, but the current epoch is %d: refresh the partition"
                             + " state first",
                     proposal.partitionEpoch(),
@@ -156,7 +156,7 @@ final class IsrRules {
         boolean isSet = new HashSet<>(isr).size() == isr.size();
         if (!isr.contains(leaderId) || !isSet || !present.replicas().containsAll(isr)) {
             return rejected(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "ISR %s must contain the leader %d and only replicas from %s, without duplicates",
                     isr,
                     leaderId,
@@ -167,13 +167,13 @@ final class IsrRules {
             boolean joins = !present.isr().contains(member.nodeId());
             if (node == null || (joins && !node.isActive())) {
                 return rejected(
-                        Rejection.INELIGIBLE_REPLICA,
+                        ErrorCode.INELIGIBLE_REPLICA,
                         "node %d is fenced or shutting down and cannot join the ISR",
                         member.nodeId());
             }
             if (member.nodeEpoch() != -1 && member.nodeEpoch() != node.epoch()) {
                 return rejected(
-                        Rejection.INELIGIBLE_REPLICA,
+                        ErrorCode.INELIGIBLE_REPLICA,
                         "node %d was last seen in epoch %d, but is now in epoch %d",
                         member.nodeId(),
                         member.nodeEpoch(),
@@ -183,7 +183,7 @@ final class IsrRules {
         return null;
     }
 
-    private static Rejected rejected(Rejection reason, String message, Object... values) {
+    private static Rejected rejected(ErrorCode reason, String message, Object... values) {
         return new Rejected(reason, message.formatted(values));
     }
 

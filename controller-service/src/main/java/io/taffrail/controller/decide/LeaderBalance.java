@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which partitions should be led by their first replica again. Replicas are placed so that first
- * ones are spread evenly; each restart moves leadership away from a broker, and nothing else brings
- * it back.
+ * Finds the partitions whose leadership should return to the preferred replica. Placement spreads
+ * preferred replicas evenly, but each restart moves leadership away from a broker, and nothing else
+ * moves it back.
  */
 public final class LeaderBalance {
 
-    /** Elections in one command; the rest comes with the next, so that the log is not held up. */
+    /** The maximum number of elections per command, so that one command does not delay the log. */
     public static final int ELECTIONS_MAX = 1_000;
 
     private LeaderBalance() {}
@@ -28,10 +28,9 @@ public final class LeaderBalance {
     }
 
     /**
-     * The partitions to elect the first replica of, at most {@link #ELECTIONS_MAX}.
-     *
-     * @param tolerancePercent how many of the partitions that should be led by a broker may be led
-     *     by others before it is worth an election, 0..100
+     * The partitions that need a preferred election, at most {@link #ELECTIONS_MAX}.
+     * @param tolerancePercent the percentage of a broker's preferred partitions that others may
+     * lead before elections are due, 0..100
      */
     public static List<PartitionName> due(MetadataImage image, int tolerancePercent) {
         Map<Integer, Share> shares = new TreeMap<>();

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Elects a leader for a partition that has no eligible replica left, by comparing the logs that its
- * brokers have reported. A partition that provably lacks committed records everywhere stays offline
- * until an unclean election.
+ * brokers have reported. If every replica provably lacks committed records, the partition stays
+ * offline until an unclean election.
  */
 final class LongestLogRules {
 
@@ -41,7 +41,7 @@ final class LongestLogRules {
     private final MetadataImage image;
     private final PartitionImage partition;
 
-    /** The reports of the replicas' current registrations, in the order of preference. */
+    /** The reports from the replicas' current registrations, in preference order. */
     private final List<ReplicaReported> reports = new ArrayList<>();
 
     LongestLogRules(MetadataImage image, UUID topicId, PartitionImage partition) {
@@ -58,7 +58,7 @@ final class LongestLogRules {
         }
     }
 
-    /** The decision with the elections that it makes possible, whatever rule it is by. */
+    /** Appends the elections that the decision makes possible. */
     static Decision<MetadataEvent, CommandReply> completing(
             MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
         if (image.recovery().reported().isEmpty()
@@ -95,7 +95,8 @@ final class LongestLogRules {
         if (!partition.isr().isEmpty() || !partition.elr().isEmpty()) {
             return null;
         }
-        // After a mere crash, an eligible replica has as much as its topic's settings promise.
+        // After a plain crash, an eligible replica has all records that its topic's settings
+        // guarantee.
         List<ReplicaReported> crashed =
                 readable()
                         .filter(each ->
@@ -113,7 +114,8 @@ final class LongestLogRules {
                                 readable().map(each -> each.log().committedEnd()),
                                 crashed.stream().map(each -> each.log().endOffset()))
                         .reduce(0L, Math::max);
-        // Its followers would delete what it lacks at its start.
+        // The followers of a damaged leader would delete the records that it lacks at the start of
+        // its log.
         boolean areAllDamaged =
                 readable().allMatch(each -> each.log().condition() == Condition.DAMAGED);
         List<ReplicaReported> candidates =
@@ -150,7 +152,10 @@ final class LongestLogRules {
                                 && each.log().condition() == Condition.AHEAD_OF_LEADER);
     }
 
-    /** The longest reported log among those that can lead, complete or not; null without one. */
+    /**
+     * Elects the longest reported log that can lead, even if it is incomplete. Returns null if
+     * there is none.
+     */
     @Nullable Elected longestUnclean(IntPredicate canLead) {
         // An outdated leader has the newest epoch.
         boolean isEpochMisleading = aheadOfLeader().findAny().isPresent();
@@ -178,7 +183,7 @@ final class LongestLogRules {
         return reports.stream().filter(each -> each.log().condition() != Condition.UNAVAILABLE);
     }
 
-    /** Restored metadata can be behind the logs, whose epochs must not be used again. */
+    /** Restored metadata can be older than the logs, whose epochs must not be reused. */
     private Elected elect(ReplicaReported best, ChangeReason reason) {
         int usedEpoch = readable().mapToInt(each -> each.log().lastEpoch()).max().orElse(-1);
         return new Elected(

@@ -7,7 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.AlertConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -32,7 +32,7 @@ final class NotificationRules {
         if (!alter.resource().equals(ConfigResource.ALL_BROKERS)) {
             return Optional.of(
                     Refused.because(
-                            Rejection.INVALID_CONFIG,
+                            ErrorCode.INVALID_CONFIG,
                             "%s cannot be set for one broker: set it cluster-wide",
                             AlertConfigs.LAG_MS));
         }
@@ -41,7 +41,7 @@ final class NotificationRules {
                 ? Optional.empty()
                 : Optional.of(
                         Refused.because(
-                                Rejection.UNSUPPORTED_VERSION,
+                                ErrorCode.UNSUPPORTED_VERSION,
                                 "%s requires %s level %d, but the cluster is at level %d: raise the level first",
                                 AlertConfigs.LAG_MS,
                                 RulesLevels.FEATURE,
@@ -62,7 +62,7 @@ final class NotificationRules {
                                 .map(webhook -> webhook + ", whose host has an underscore,");
         return unsupported.map(what ->
                 Refused.because(
-                        Rejection.INVALID_UPDATE_VERSION,
+                        ErrorCode.INVALID_UPDATE_VERSION,
                         "%s is not supported below %s %d: delete it first",
                         what,
                         RulesLevels.FEATURE,

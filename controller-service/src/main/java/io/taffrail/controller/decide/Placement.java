@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Spreads partitions evenly: leaders go round over all living brokers, neighbours in that round
- * stand in different racks, and the other replicas of a partition prefer racks that it does not use
- * yet. With each full round the followers shift by one, so that two brokers do not always share
- * their partitions.
+ * Spreads partitions evenly. Leaders are assigned round-robin over all active brokers, in an order
+ * that alternates racks, and a partition's other replicas prefer racks that it does not use yet.
+ * The followers shift by one with each full round, so that two brokers do not always share their
+ * partitions.
  */
 final class Placement {
 
@@ -23,10 +23,10 @@ final class Placement {
     private final int start;
 
     /**
-     * @param brokers living and fenced ones; fenced ones lead nothing and are taken last
-     * @param draining those that must not lead although they are active; they are taken last too,
-     *     unless no other is alive
-     * @param seed decides where the round starts
+     * @param brokers active and fenced brokers; fenced ones lead nothing and are chosen last
+     * @param draining active brokers that must not lead; they are chosen last too, unless no other
+     * broker is active
+     * @param seed determines the first broker of the round
      */
     Placement(Collection<NodeImage> brokers, Set<Integer> draining, long seed) {
         boolean anyStays =
@@ -46,8 +46,8 @@ final class Placement {
     }
 
     /**
-     * The replicas of {@code count} partitions. There must be a living broker, and as many brokers
-     * as replicas.
+     * Places the replicas of {@code count} partitions. Requires an active broker, and at least as
+     * many brokers as replicas.
      */
     List<List<Integer>> place(int count, int replicationFactor) {
         var placed = new ArrayList<List<Integer>>(count);
@@ -90,7 +90,9 @@ final class Placement {
         return replicas;
     }
 
-    /** The brokers in turns: one of each rack, then the next of each, until all have had theirs. */
+    /**
+     * Interleaves the brokers by rack: the first of each rack, then the second of each, and so on.
+     */
     private static List<NodeImage> alternatingRacks(List<NodeImage> brokers) {
         var racks = new TreeMap<String, List<NodeImage>>();
         for (NodeImage broker : brokers) {
@@ -107,7 +109,7 @@ final class Placement {
         return order;
     }
 
-    /** Brokers that do not say where they stand are taken to stand together. */
+    /** Brokers without a rack count as one rack. */
     private static String rack(NodeImage broker) {
         return Objects.requireNonNullElse(broker.rack(), "");
     }

@@ -10,7 +10,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -79,7 +79,7 @@ final class QueueRules {
                                 .filter(ShareConfigs::contains)
                                 .map(name ->
                                         Refused.because(
-                                                Rejection.INVALID_UPDATE_VERSION,
+                                                ErrorCode.INVALID_UPDATE_VERSION,
                                                 "%s of %s is not supported below %s %d: delete that setting first",
                                                 name,
                                                 resource,

@@ -8,7 +8,7 @@ import io.taffrail.controller.command.ControllerCommand.QuotaEdit;
 import io.taffrail.kernel.access.HostRange;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.QuotaKey;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.QuotaChanged;
@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which quotas there can be, for whom, with which values. */
+/** Validates and applies quota changes. */
 final class QuotaRules {
 
     private QuotaRules() {}
@@ -100,6 +100,6 @@ final class QuotaRules {
     }
 
     private static Optional<Refused> refused(String message, Object... values) {
-        return Optional.of(Refused.because(Rejection.INVALID_REQUEST, message, values));
+        return Optional.of(Refused.because(ErrorCode.INVALID_REQUEST, message, values));
     }
 }

@@ -7,7 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.Reassignment;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -24,9 +24,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Other replicas for a partition, while it is used (KIP-455). It first has the replicas of both
- * sides; once all of its target are in sync, the others are let go in the same decision that says
- * so. Until then everything that was acknowledged is where it was, and the way back is open.
+ * Partition reassignment (KIP-455). The partition first has both the original and the target
+ * replicas. The decision that brings the last target replica into the ISR also removes the others.
+ * Until then, all acknowledged records stay on the original replicas, and the reassignment can be
+ * cancelled.
  */
 final class ReassignmentRules {
 
@@ -52,14 +53,14 @@ final class ReassignmentRules {
             if (!decided.add(name)) {
                 step =
                         no(
-                                Rejection.INVALID_REQUEST,
+                                ErrorCode.INVALID_REQUEST,
                                 "partition %s-%d is listed twice",
                                 name.topic(),
                                 name.partition());
             } else if (topic == null || present == null) {
                 step =
                         no(
-                                Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic %s has no partition %d, or does not exist",
                                 name.topic(),
                                 name.partition());
@@ -77,18 +78,15 @@ final class ReassignmentRules {
     }
 
     /**
-     * The partition on its new replicas alone, when all of them are in sync and one of them can
-     * lead; null while there is something to wait for, or nothing to complete.
+     * The partition with only its target replicas, once all of them are in sync and one can lead.
+     * Null if the reassignment cannot complete yet, or there is none.
      */
     static @Nullable PartitionImage completed(
             MetadataImage image, String topic, PartitionImage partition) {
         return new ReassignmentRules(image).completed(topic, partition);
     }
 
-    /**
-     * The decision with the reassignments completed that it has brought to their end, whatever rule
-     * it is by.
-     */
+    /** Extends a decision of any rule with the completion of the reassignments that it finishes. */
     static Decision<MetadataEvent, CommandReply> completing(
             MetadataImage image, long index, Decision<MetadataEvent, CommandReply> decision) {
         List<PartitionChanged> underWay =
@@ -126,7 +124,7 @@ final class ReassignmentRules {
 
     private record Changed(PartitionImage partition, ChangeReason reason) implements Step {}
 
-    /** It is so already. */
+    /** The partition already has the requested assignment. */
     private record Nothing() implements Step {}
 
     private Step step(
@@ -138,7 +136,7 @@ final class ReassignmentRules {
             return present.isReassigning()
                     ? cancel(topic.name(), present)
                     : no(
-                            Rejection.NO_REASSIGNMENT_IN_PROGRESS,
+                            ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
                             "partition %s-%d is not being reassigned",
                             topic.name(),
                             present.partition());
@@ -150,7 +148,7 @@ final class ReassignmentRules {
         List<Integer> origin = except(present.replicas(), present.addingReplicas());
         if (!mayResize && target.size() != origin.size()) {
             return no(
-                    Rejection.INVALID_REPLICATION_FACTOR,
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
                     "partition %s-%d has %d replicas and would have %d: keep the same number, or allow the"
                             + " replication factor to change",
                     topic.name(),
@@ -162,8 +160,8 @@ final class ReassignmentRules {
     }
 
     /**
-     * A request during a reassignment takes its place: what only the earlier one was to bring is
-     * let go at once.
+     * A new request replaces a reassignment in progress. Replicas that only the earlier request
+     * added are removed immediately.
      */
     private Step begin(
             String topic, PartitionImage present, List<Integer> origin, List<Integer> target) {
@@ -181,7 +179,10 @@ final class ReassignmentRules {
         return isSame ? new Nothing() : on(topic, present, replicas, adding, removing, reason);
     }
 
-    /** Back to what it had; the order is that of the target where that named them, as in Kafka. */
+    /**
+     * Restores the original replicas. As in Kafka, those that were also in the target keep the
+     * target's order.
+     */
     private Step cancel(String topic, PartitionImage present) {
         return on(
                 topic,
@@ -203,7 +204,7 @@ final class ReassignmentRules {
         return changed != null
                 ? new Changed(changed, reason)
                 : no(
-                        Rejection.INVALID_REPLICA_ASSIGNMENT,
+                        ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "none of the replicas %s of partition %s-%d is alive and in sync (ISR %s): start one, or wait until it has caught up",
                         replicas,
                         topic,
@@ -211,7 +212,7 @@ final class ReassignmentRules {
                         present.isr());
     }
 
-    /** Null when no replica would be left that has everything, or none that can lead. */
+    /** Null if no in-sync replica would remain, or none that can lead. */
     private @Nullable PartitionImage on(
             String topic,
             PartitionImage present,
@@ -250,7 +251,7 @@ final class ReassignmentRules {
         return ids.stream().filter(id -> !others.contains(id)).toList();
     }
 
-    private static Step no(Rejection reason, String message, Object... values) {
+    private static Step no(ErrorCode reason, String message, Object... values) {
         return new No(new Rejected(reason, message.formatted(values)));
     }
 }

@@ -13,7 +13,7 @@ import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * Finishes rebalances and decommissions with ordinary commands. All state is in the metadata, so
- * any leader can.
+ * any leader can continue them.
  */
 public final class RebalanceRules {
 
@@ -88,7 +88,7 @@ public final class RebalanceRules {
                 .findFirst();
     }
 
-    /** Whether the registration is that of a broker that has left, on the same disks. */
+    /** Whether a decommissioned broker is registering again with the same log directories. */
     static boolean isOfDecommissioned(MetadataImage image, RegisterNode command) {
         String directories =
                 image.configs(ConfigResource.broker(command.nodeId()))
@@ -113,7 +113,7 @@ public final class RebalanceRules {
                 .filter(isVoter.negate())
                 .map(node ->
                         Refused.because(
-                                Rejection.VOTER_NOT_FOUND,
+                                ErrorCode.VOTER_NOT_FOUND,
                                 "node %d has not joined the quorum yet",
                                 node.brokerId()))
                 .findFirst();
@@ -156,7 +156,7 @@ public final class RebalanceRules {
                 ? Optional.empty()
                 : Optional.of(
                         new Rejected(
-                                Rejection.INVALID_CONFIG,
+                                ErrorCode.INVALID_CONFIG,
                                 "entries of %s cannot be changed or removed: to remove a node, run `taffrail broker decommission`"
                                         .formatted(RebalanceConfigs.MEMBERS)));
     }

@@ -2,7 +2,7 @@ package io.taffrail.controller.decide;
 
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -15,7 +15,7 @@ final class ReplicaLists {
 
     private ReplicaLists() {}
 
-    /** Why these cannot be a partition's replicas, or nothing when they can. */
+    /** Why the brokers cannot be a partition's replicas, or empty if they can. */
     static Optional<Rejected> objection(MetadataImage image, List<Integer> replicas) {
         if (replicas.isEmpty()) {
             return bad("the replica list is empty: specify at least one broker");
@@ -48,6 +48,6 @@ final class ReplicaLists {
 
     private static Optional<Rejected> bad(String message, Object... values) {
         return Optional.of(
-                new Rejected(Rejection.INVALID_REPLICA_ASSIGNMENT, message.formatted(values)));
+                new Rejected(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message.formatted(values)));
     }
 }

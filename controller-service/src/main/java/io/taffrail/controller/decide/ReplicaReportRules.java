@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes replicas from the ISR and ELR that brokers report as incomplete, and keeps the reports of
- * partitions without a leader for {@link LongestLogRules}.
+ * Removes replicas that brokers report as incomplete from the ISR and ELR. For partitions without a
+ * leader, it stores the reports for {@link LongestLogRules}.
  */
 final class ReplicaReportRules {
 
@@ -58,8 +58,8 @@ final class ReplicaReportRules {
             if (before.isEligible(incomplete)) {
                 after = elections.disqualify(topic.name(), before, incomplete);
             } else if (disputesAll && before.hasLeader()) {
-                // Other eligible replicas may have copied the leader. It alone stays as the last
-                // known one.
+                // Other eligible replicas may have copied the leader's log, so only the leader
+                // remains in the last known ELR.
                 after =
                         before.withIsr(List.of(before.leader()), List.of())
                                 .withLeader(PartitionImage.NO_LEADER, List.of(), List.of());

@@ -7,7 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.decide.ElectionRules.Elected;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -23,9 +23,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elections on request (KIP-183, KIP-460): back to the first replica of each partition, or, without
- * a leader, on to any live replica, at the price of records. Separate from {@link ElectionRules},
- * which elects because nodes come and go.
+ * Leader elections on request (KIP-183, KIP-460). A preferred election chooses the first replica.
+ * An unclean election chooses any live replica of a leaderless partition and may lose records.
+ * {@link ElectionRules} handles the elections caused by nodes joining and leaving.
  */
 final class RequestedElections {
 
@@ -40,8 +40,8 @@ final class RequestedElections {
     }
 
     /**
-     * Elects for each partition by itself. Where all were asked for, those that need nothing are
-     * left out of the answer, as Kafka does.
+     * Decides each partition independently. As in Kafka, the response to a request for all
+     * partitions omits those that need no election.
      */
     static Decision<MetadataEvent, CommandReply> elect(MetadataImage image, ElectLeaders command) {
         var elections = new RequestedElections(image, command.unclean());
@@ -50,7 +50,7 @@ final class RequestedElections {
         Set<PartitionName> names = ofAll ? all(image) : new LinkedHashSet<>(asked);
         for (PartitionName name : names) {
             Rejected refused = elections.refusalOrElected(name);
-            boolean isNeeded = refused == null || refused.reason() != Rejection.ELECTION_NOT_NEEDED;
+            boolean isNeeded = refused == null || refused.reason() != ErrorCode.ELECTION_NOT_NEEDED;
             if (isNeeded || !ofAll) {
                 elections.outcomes.add(new PartitionOutcome(name, refused));
             }
@@ -58,7 +58,7 @@ final class RequestedElections {
         return new Decision<>(elections.events, new PartitionOutcomes(elections.outcomes));
     }
 
-    /** Whether the partition's first replica could lead it and does not. */
+    /** Whether the preferred replica is eligible to lead, and is not the leader. */
     static boolean isPreferredElectable(MetadataImage image, PartitionImage partition) {
         int preferred = partition.replicas().getFirst();
         NodeImage node = image.node(preferred);
@@ -74,7 +74,7 @@ final class RequestedElections {
         PartitionImage partition = image.partition(name.topic(), name.partition());
         if (topic == null || partition == null) {
             return rejected(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic %s has no partition %d, or does not exist",
                     name.topic(),
                     name.partition());
@@ -83,7 +83,7 @@ final class RequestedElections {
         boolean isLedAsAsked = unclean ? partition.hasLeader() : partition.leader() == preferred;
         if (isLedAsAsked) {
             return rejected(
-                    Rejection.ELECTION_NOT_NEEDED,
+                    ErrorCode.ELECTION_NOT_NEEDED,
                     "partition %s-%d is already led by node %d",
                     name.topic(),
                     name.partition(),
@@ -99,13 +99,13 @@ final class RequestedElections {
         }
         return unclean
                 ? rejected(
-                        Rejection.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                        ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                         "none of the replicas %s of partition %s-%d is alive: start one",
                         partition.replicas(),
                         name.topic(),
                         name.partition())
                 : rejected(
-                        Rejection.PREFERRED_LEADER_NOT_AVAILABLE,
+                        ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
                         "node %d, the preferred replica of partition %s-%d, is not alive and in sync (ISR %s), or is"
                                 + " being drained: start it, wait until it has caught up, or end its drain",
                         preferred,
@@ -133,7 +133,7 @@ final class RequestedElections {
         return names;
     }
 
-    private static Rejected rejected(Rejection reason, String message, Object... values) {
+    private static Rejected rejected(ErrorCode reason, String message, Object... values) {
         return new Rejected(reason, message.formatted(values));
     }
 }

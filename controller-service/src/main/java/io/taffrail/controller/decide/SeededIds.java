@@ -5,12 +5,12 @@ import java.util.Base64;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/** Random ids out of a command's seed, so that every controller draws the same ones. */
+/** Random ids derived from a command's seed, so that every controller generates the same ones. */
 final class SeededIds {
 
     private SeededIds() {}
 
-    /** A UUID of version 4; never one of the few that Kafka's protocol reserves. */
+    /** A version 4 UUID, which is never one of the values that Kafka's protocol reserves. */
     static UUID uuid(long seed) {
         var random = new SplittableRandom(seed);
         long most = (random.nextLong() & ~0xF000L) | 0x4000L;
@@ -18,7 +18,7 @@ final class SeededIds {
         return new UUID(most, least);
     }
 
-    /** A cluster's id as Kafka's clients show it: 22 characters of URL-safe base 64. */
+    /** A cluster id in Kafka's format: 22 characters of URL-safe Base64. */
     static String clusterId(long seed) {
         UUID id = uuid(seed);
         byte[] bytes =

@@ -10,7 +10,7 @@ import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.StateTopicConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -39,11 +39,11 @@ public final class StateTopicRules {
                     Optional.ofNullable(image.topic(delete.topicId()))
                             .flatMap(topic -> StateTopics.deletionObjection(topic.name()))
                             .map(why ->
-                                    Refused.because(Rejection.INVALID_TOPIC_EXCEPTION, "%s", why));
+                                    Refused.because(ErrorCode.INVALID_TOPIC_EXCEPTION, "%s", why));
             case CreatePartitions grow when StateTopics.contains(grow.topic()) ->
                     Optional.of(
                             Refused.because(
-                                    Rejection.INVALID_TOPIC_EXCEPTION,
+                                    ErrorCode.INVALID_TOPIC_EXCEPTION,
                                     "internal topic %s cannot grow to %d partitions, because existing entries would no longer be found: reassign its partitions to spread the load",
                                     grow.topic(),
                                     grow.total()));
@@ -61,7 +61,7 @@ public final class StateTopicRules {
         if (create.name().equals(StateTopics.SCHEMAS) && partitions > 1) {
             return Optional.of(
                     Refused.because(
-                            Rejection.INVALID_PARTITIONS,
+                            ErrorCode.INVALID_PARTITIONS,
                             "internal topic %s cannot have %d partitions, because the registry reads only the first: create it with 1",
                             create.name(),
                             partitions));
@@ -86,7 +86,7 @@ public final class StateTopicRules {
                     edit.key().equals(TopicConfigs.CLEANUP_POLICY)
                             ? Optional.of(
                                     Refused.because(
-                                            Rejection.INVALID_CONFIG,
+                                            ErrorCode.INVALID_CONFIG,
                                             "'%s' cannot be added to or removed from cleanup.policy of internal topic %s: leave the policy unchanged",
                                             value,
                                             topic))

@@ -10,7 +10,7 @@ import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
@@ -33,10 +33,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether a topic may be created, grown or deleted, and what it then looks like. */
+/** Validates and decides topic creation, partition creation and topic deletion. */
 final class TopicRules {
 
-    /** Beyond this, one command would hold up the log; ask for more topics instead. */
+    /** A command with more partitions would stall the metadata log. */
     static final int PARTITIONS_MAX = 10_000;
 
     private static final Set<String> INTERNAL =
@@ -69,13 +69,13 @@ final class TopicRules {
         TopicImage topic = image.topic(command.topicId());
         if (topic == null) {
             return refuse(
-                    Rejection.UNKNOWN_TOPIC_ID,
+                    ErrorCode.UNKNOWN_TOPIC_ID,
                     "topic %s does not exist: it may already have been deleted",
                     command.topicId());
         }
         if (isKept(image, topic)) {
             return refuse(
-                    Rejection.INVALID_TOPIC_EXCEPTION,
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "topic %s stores coordinator state and cannot be deleted: delete the groups instead",
                     topic.name());
         }
@@ -87,13 +87,13 @@ final class TopicRules {
         TopicImage topic = image.topic(command.topic());
         if (topic == null) {
             return refuse(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic %s does not exist",
                     command.topic());
         }
         if (isKept(image, topic)) {
             return refuse(
-                    Rejection.INVALID_TOPIC_EXCEPTION,
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "topic %s stores coordinator state, which is mapped to partitions by their number: the"
                             + " partition count cannot be changed",
                     topic.name());
@@ -102,7 +102,7 @@ final class TopicRules {
         int added = command.total() - present;
         if (added <= 0) {
             return refuse(
-                    Rejection.INVALID_PARTITIONS,
+                    ErrorCode.INVALID_PARTITIONS,
                     "topic %s has %d partitions, and %d is not an increase: partitions can only be added",
                     topic.name(),
                     present,
@@ -114,7 +114,7 @@ final class TopicRules {
         boolean isAssigned = !command.assignment().isEmpty();
         if (isAssigned && command.assignment().size() != added) {
             return refuse(
-                    Rejection.INVALID_REPLICA_ASSIGNMENT,
+                    ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "%d partitions are being added to topic %s, but the assignment covers %d",
                     added,
                     topic.name(),
@@ -136,7 +136,7 @@ final class TopicRules {
         };
     }
 
-    /** Whether coordinators count on the topic and on the number of its partitions. */
+    /** Whether coordinators depend on the topic and on its partition count. */
     private static boolean isKept(MetadataImage image, TopicImage topic) {
         return CoordinatedTopics.contains(topic.name(), image.featureLevel(FeatureRules.RULES));
     }
@@ -174,18 +174,18 @@ final class TopicRules {
         Optional<String> objection = TopicNames.objection(name);
         if (objection.isPresent()) {
             return objection.map(
-                    text -> new Refused(new Rejected(Rejection.INVALID_TOPIC_EXCEPTION, text)));
+                    text -> new Refused(new Rejected(ErrorCode.INVALID_TOPIC_EXCEPTION, text)));
         }
         if (image.topic(name) != null) {
             return Optional.of(
                     Refused.because(
-                            Rejection.TOPIC_ALREADY_EXISTS, "topic %s already exists", name));
+                            ErrorCode.TOPIC_ALREADY_EXISTS, "topic %s already exists", name));
         }
         String colliding = image.collidingTopic(name);
         if (colliding != null) {
             return Optional.of(
                     Refused.because(
-                            Rejection.INVALID_TOPIC_EXCEPTION,
+                            ErrorCode.INVALID_TOPIC_EXCEPTION,
                             "topic name '%s' collides with topic '%s': metric names do not distinguish '.' from '_', so"
                                     + " choose another name",
                             name,
@@ -194,7 +194,7 @@ final class TopicRules {
         return Optional.empty();
     }
 
-    /** Replicas for each new partition, or why there are none. */
+    /** The replica assignment of the new partitions, or the reason for its rejection. */
     private sealed interface Assigned {}
 
     private record Bad(Rejected why) implements Assigned {}
@@ -202,8 +202,8 @@ final class TopicRules {
     private record Good(List<List<Integer>> replicas) implements Assigned {
 
         /**
-         * New partitions from that number on; only living brokers count as in sync, and of those
-         * one that is being drained does not come first, for the first one leads.
+         * Creates the partitions, numbered from {@code firstPartition}. Only live brokers are in
+         * the ISR. Draining brokers come last, because the first ISR member becomes the leader.
          */
         List<PartitionImage> partitions(MetadataImage image, int firstPartition) {
             Set<Integer> draining = DrainRules.draining(image);
@@ -224,7 +224,7 @@ final class TopicRules {
             MetadataImage image, int partitions, int replicationFactor, long seed) {
         if (partitions < 1) {
             return bad(
-                    Rejection.INVALID_PARTITIONS,
+                    ErrorCode.INVALID_PARTITIONS,
                     "the number of partitions is %d, but must be at least 1",
                     partitions);
         }
@@ -233,7 +233,7 @@ final class TopicRules {
         }
         if (replicationFactor < 1) {
             return bad(
-                    Rejection.INVALID_REPLICATION_FACTOR,
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
                     "the replication factor is %d, but must be at least 1",
                     replicationFactor);
         }
@@ -245,13 +245,13 @@ final class TopicRules {
         var placement = new Placement(brokers, DrainRules.draining(image), seed);
         if (placement.livingCount() == 0) {
             return bad(
-                    Rejection.INVALID_REPLICATION_FACTOR,
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
                     "replication factor %d, but no broker is alive: start one",
                     replicationFactor);
         }
         if (placement.brokerCount() < replicationFactor) {
             return bad(
-                    Rejection.INVALID_REPLICATION_FACTOR,
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
                     "replication factor %d exceeds the number of brokers, %d: reduce it, or start more brokers",
                     replicationFactor,
                     placement.brokerCount());
@@ -267,7 +267,7 @@ final class TopicRules {
         for (List<Integer> replicas : assignment) {
             if (replicas.isEmpty() || replicas.size() != replicationFactor) {
                 return bad(
-                        Rejection.INVALID_REPLICA_ASSIGNMENT,
+                        ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "partitions have %d and %d replicas: all must have the same number, at least one",
                         replicationFactor,
                         replicas.size());
@@ -286,17 +286,17 @@ final class TopicRules {
 
     private static Rejected tooMany(int partitions) {
         return new Rejected(
-                Rejection.INVALID_PARTITIONS,
+                ErrorCode.INVALID_PARTITIONS,
                 "%d partitions exceed the limit of %d per topic: use fewer, or use several topics"
                         .formatted(partitions, PARTITIONS_MAX));
     }
 
-    private static Assigned bad(Rejection reason, String message, Object... values) {
+    private static Assigned bad(ErrorCode reason, String message, Object... values) {
         return new Bad(new Rejected(reason, message.formatted(values)));
     }
 
     private static Decision<MetadataEvent, CommandReply> refuse(
-            Rejection reason, String message, Object... values) {
+            ErrorCode reason, String message, Object... values) {
         return Decision.unchanged(Refused.because(reason, message, values));
     }
 }

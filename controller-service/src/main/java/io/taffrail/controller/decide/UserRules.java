@@ -11,7 +11,7 @@ import io.taffrail.controller.command.ControllerCommand.CredentialEdit;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.ScramCredential;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.ApiKeyChanged;
@@ -24,10 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Passwords and keys of users. A user needs no other record: who has a password is one. */
+/**
+ * Changes to passwords and API keys. There is no separate user record: a user exists if it has a
+ * password.
+ */
 final class UserRules {
 
-    /** Kafka's bounds: fewer are too easy to guess, more keep nodes busy. */
+    /**
+     * Kafka's limits: fewer iterations make passwords too easy to guess, and more use too much CPU.
+     */
     private static final int ITERATIONS_MIN = 4096;
 
     private static final int ITERATIONS_MAX = 16384;
@@ -45,7 +50,7 @@ final class UserRules {
                             && image.access().credentials(change.user()).isEmpty() ->
                     Optional.of(
                             Refused.because(
-                                    Rejection.UNACCEPTABLE_CREDENTIAL,
+                                    ErrorCode.UNACCEPTABLE_CREDENTIAL,
                                     "user '%s' could not authenticate with every client: use printable ASCII characters other than ':'",
                                     change.user()));
             case ChangeApiKey change ->
@@ -68,7 +73,7 @@ final class UserRules {
                 ? Optional.empty()
                 : Optional.of(
                         Refused.because(
-                                Rejection.POLICY_VIOLATION,
+                                ErrorCode.POLICY_VIOLATION,
                                 "user %s has reached the limit of %d API keys: revoke some, or use browser tokens",
                                 key.user(),
                                 KEYS_MAX));
@@ -78,7 +83,7 @@ final class UserRules {
             MetadataImage image, ChangePassword command) {
         String user = command.user();
         if (user.isEmpty()) {
-            return refuse(Rejection.UNACCEPTABLE_CREDENTIAL, "the user name must not be empty");
+            return refuse(ErrorCode.UNACCEPTABLE_CREDENTIAL, "the user name must not be empty");
         }
         Map<String, ScramCredential> present = image.access().credentials(user);
         Set<String> seen = new HashSet<>();
@@ -88,24 +93,24 @@ final class UserRules {
             ScramCredential credential = edit.credential();
             if (!MECHANISMS.contains(mechanism)) {
                 return refuse(
-                        Rejection.UNSUPPORTED_SASL_MECHANISM,
+                        ErrorCode.UNSUPPORTED_SASL_MECHANISM,
                         "passwords can be stored for %s, not for '%s'",
                         MECHANISMS.stream().sorted().toList(),
                         mechanism);
             }
             if (!seen.add(mechanism)) {
                 return refuse(
-                        Rejection.DUPLICATE_RESOURCE,
+                        ErrorCode.DUPLICATE_RESOURCE,
                         "the password of %s for %s is changed twice in one request: remove the duplicate",
                         user,
                         mechanism);
             }
             if (credential == null && !present.containsKey(mechanism)) {
-                return refuse(Rejection.RESOURCE_NOT_FOUND, "user %s has no %s", user, mechanism);
+                return refuse(ErrorCode.RESOURCE_NOT_FOUND, "user %s has no %s", user, mechanism);
             }
             if (credential != null && !hasGoodIterations(credential)) {
                 return refuse(
-                        Rejection.UNACCEPTABLE_CREDENTIAL,
+                        ErrorCode.UNACCEPTABLE_CREDENTIAL,
                         "%d iterations for %s are outside the range %d to %d",
                         credential.iterations(),
                         user,
@@ -130,22 +135,22 @@ final class UserRules {
             return isPresent
                     ? changed(new ApiKeyChanged(command.id(), null))
                     : refuse(
-                            Rejection.RESOURCE_NOT_FOUND,
+                            ErrorCode.RESOURCE_NOT_FOUND,
                             "API key %s does not exist",
                             command.id());
         }
         if (isPresent) {
             return refuse(
-                    Rejection.DUPLICATE_RESOURCE,
+                    ErrorCode.DUPLICATE_RESOURCE,
                     "API key %s already exists: create another",
                     command.id());
         }
         if (command.id().isEmpty() || key.user().isEmpty()) {
-            return refuse(Rejection.INVALID_REQUEST, "an API key requires an id and a user");
+            return refuse(ErrorCode.INVALID_REQUEST, "an API key requires an id and a user");
         }
         if (key.expiresMs() <= nowMs) {
             return refuse(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "the expiry time of the API key for %s is in the past: choose a later time",
                     key.user());
         }
@@ -168,7 +173,7 @@ final class UserRules {
     }
 
     private static Decision<MetadataEvent, CommandReply> refuse(
-            Rejection reason, String message, Object... values) {
+            ErrorCode reason, String message, Object... values) {
         return Decision.unchanged(Refused.because(reason, message, values));
     }
 }

@@ -6,14 +6,17 @@ import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.kernel.access.AccessChange.ChangeWebhook;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Webhook;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import java.util.List;
 import java.util.Objects;
 
-/** Gateways validate a webhook. The controller keeps concurrent changes from undoing each other. */
+/**
+ * Prevents concurrent changes to a webhook from overwriting each other. Gateways validate the
+ * webhook itself.
+ */
 final class WebhookRules {
 
     private WebhookRules() {}
@@ -26,14 +29,14 @@ final class WebhookRules {
         if (!Objects.equals(current == null ? null : current.revision(), command.replaces())) {
             return Decision.unchanged(
                     Refused.because(
-                            Rejection.ILLEGAL_GENERATION,
+                            ErrorCode.ILLEGAL_GENERATION,
                             "another request has just changed %s: check it, and retry",
                             command.id()));
         }
         if (current == null && access.webhooks().size() >= Webhook.COUNT_MAX) {
             return Decision.unchanged(
                     Refused.because(
-                            Rejection.POLICY_VIOLATION,
+                            ErrorCode.POLICY_VIOLATION,
                             "the cluster has reached its limit of %d webhooks: delete one first",
                             Webhook.COUNT_MAX));
         }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Expires the registrations of gateways that were replaced or scaled away. A gateway stores
- * nothing, so one that returns only registers again.
+ * Expires the registrations of gateways that were replaced or removed by scaling down. A gateway
+ * stores nothing, so it can simply register again.
  */
 final class AbsentGateways {
 

@@ -6,7 +6,7 @@ import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.util.ArrayList;
@@ -17,11 +17,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When each node was last heard from, and over which connection. A connection that closes is as
- * good as a session that ran out, since a crash closes it at once; but only the connection that the
- * node used last counts, for an old one may close long after the node has come back.
+ * Tracks the time and connection of each node's last heartbeat. A closed connection counts as an
+ * expired session, because a crash closes it immediately. Only the node's latest connection counts,
+ * because an old one may close long after the node has reconnected.
  *
- * <p>Times are readings of a stopwatch, so that no node is fenced when a clock is set.
+ * <p>Times come from a monotonic clock, so that a change of the wall clock fences no node.
  */
 public final class Heartbeats {
 
@@ -36,9 +36,8 @@ public final class Heartbeats {
     private record Session(long epoch, long heardMs, @Nullable Object connection) {}
 
     /**
-     * What a node says of itself.
-     *
-     * @param appliedIndex how far it follows the metadata log
+     * The state that a node reports.
+     * @param appliedIndex the last metadata log index that it has applied
      */
     public record Heartbeat(
             int nodeId, long epoch, long appliedIndex, boolean wantsFence, boolean wantsShutdown) {}
@@ -47,7 +46,10 @@ public final class Heartbeats {
         this.sessionTimeoutMs = sessionTimeoutMs;
     }
 
-    /** A new leader has had no heartbeat yet, and gives every live node a full session. */
+    /**
+     * Gives every unfenced node a full session, because a new leader has received no heartbeats
+     * yet.
+     */
     public void begin(MetadataImage image, long nowMs) {
         sessions.clear();
         for (NodeImage node : image.nodes()) {
@@ -57,7 +59,7 @@ public final class Heartbeats {
         }
     }
 
-    /** This controller did not run for that long, which counts against no node. */
+    /** Extends all sessions by the time for which this controller was paused. */
     public void resumed(long pauseMs, long nowMs) {
         excusedUntilMs = nowMs + Math.min(pauseMs, sessionTimeoutMs);
         sessions.replaceAll((_, each) ->
@@ -68,10 +70,9 @@ public final class Heartbeats {
     }
 
     /**
-     * Notes a sign of life.
-     *
-     * @param connection tells one connection from another
-     * @return whether it is the first over this connection
+     * Records a heartbeat.
+     * @param connection identifies the connection
+     * @return whether it is the first heartbeat on this connection
      */
     public boolean heard(int nodeId, long epoch, Object connection, long nowMs) {
         Session before = sessions.put(nodeId, new Session(epoch, nowMs, connection));
@@ -79,10 +80,9 @@ public final class Heartbeats {
     }
 
     /**
-     * Rejects a broker that shares its id and its directory ids with another process, as a clone of
-     * a volume does. The log cannot decide this: it does not know who is connected.
-     *
-     * @param previousEpoch the registration that the process had before, or -1
+     * Rejects a broker that has the same id and directory ids as another process, as with a cloned
+     * volume. The decision rules cannot check this, because the log does not record connections.
+     * @param previousEpoch the epoch of the process's previous registration, or -1
      */
     public Optional<Refused> objection(
             MetadataImage image, RegisterNode command, long previousEpoch, long nowMs) {
@@ -95,7 +95,7 @@ public final class Heartbeats {
         if (previousEpoch >= 0 && present.epoch() > previousEpoch) {
             return Optional.of(
                     Refused.because(
-                            Rejection.STALE_BROKER_EPOCH,
+                            ErrorCode.STALE_BROKER_EPOCH,
                             "another process has replaced broker %d",
                             present.id()));
         }
@@ -108,14 +108,14 @@ public final class Heartbeats {
         return isConnected
                 ? Optional.of(
                         Refused.because(
-                                Rejection.DUPLICATE_BROKER_REGISTRATION,
+                                ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                                 "broker %d is already running at %s",
                                 present.id(),
                                 present.endpoints()))
                 : Optional.empty();
     }
 
-    /** What should change after that heartbeat, if anything. */
+    /** The command that the heartbeat calls for, if any. */
     public static Optional<ControllerCommand> wish(MetadataImage image, Heartbeat heartbeat) {
         NodeImage node = image.node(heartbeat.nodeId());
         if (node == null || node.epoch() != heartbeat.epoch()) {
@@ -136,7 +136,7 @@ public final class Heartbeats {
         return Optional.empty();
     }
 
-    /** The connection closed; the node is gone if it was its last. */
+    /** Fences the node if the closed connection was its latest. */
     public Optional<ControllerCommand> closed(
             MetadataImage image, int nodeId, Object connection, long nowMs) {
         Session session = sessions.get(nodeId);
@@ -151,7 +151,7 @@ public final class Heartbeats {
         return fence(image.node(nodeId));
     }
 
-    /** The nodes whose session ran out. */
+    /** The commands that fence the nodes whose session has expired. */
     public List<ControllerCommand> overdue(MetadataImage image, long nowMs) {
         var commands = new ArrayList<ControllerCommand>();
         for (NodeImage node : image.nodes()) {

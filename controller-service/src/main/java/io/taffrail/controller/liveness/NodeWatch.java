@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Turns heartbeats, closed connections and the passing of time into commands, while this controller
- * leads. A shell around {@link Heartbeats}, which its loop owns.
+ * Turns heartbeats, closed connections and timeouts into commands while this controller is the
+ * leader. Drives {@link Heartbeats}, which is owned by the loop.
  */
 public final class NodeWatch implements MetadataLog.Listener {
 
@@ -50,14 +50,13 @@ public final class NodeWatch implements MetadataLog.Listener {
     }
 
     /**
-     * Takes a heartbeat in.
-     *
-     * @param connection tells one connection from another
-     * @param onFirst called when this connection is new for the node: the caller then reports its
-     *     end to {@link #closed}
-     * @param onDone called when what the heartbeat asked for is decided, or could not be; on any
-     *     thread
-     * @return whether it was taken; when not, the loop is overrun
+     * Queues a heartbeat.
+     * @param connection identifies the connection
+     * @param onFirst called if the connection is new for the node; the caller must then report its
+     * close to {@link #closed}
+     * @param onDone called on any thread when the change that the heartbeat requested is decided or
+     * has failed
+     * @return false if the loop is overloaded and the heartbeat was dropped
      */
     public boolean heard(
             Heartbeat heartbeat, Object connection, Runnable onFirst, Runnable onDone) {
@@ -81,7 +80,7 @@ public final class NodeWatch implements MetadataLog.Listener {
                 loop::execute);
     }
 
-    /** The node's connection has ended. */
+    /** Reports that a node's connection has closed. */
     public void closed(int nodeId, Object connection) {
         if (retired) {
             return;
@@ -93,8 +92,8 @@ public final class NodeWatch implements MetadataLog.Listener {
     }
 
     /**
-     * This controller is about to close all connections itself: from now on that says nothing of
-     * the nodes at their other ends.
+     * Ignores closed connections from here on. Called before this controller closes all connections
+     * itself, which is no sign of a node failure.
      */
     public void retire() {
         retired = true;
@@ -143,7 +142,10 @@ public final class NodeWatch implements MetadataLog.Listener {
         return nowMs;
     }
 
-    /** A slow log must not collect copies, which would fence the node again after it returns. */
+    /**
+     * Proposes the command unless it is pending. Duplicates queued behind a slow log would fence
+     * the node again after it returns.
+     */
     private void fence(ControllerCommand command) {
         if (pendingFences.add(command)) {
             propose(command, _ -> loop.execute(() -> pendingFences.remove(command)));

@@ -1,6 +1,6 @@
 /**
- * Which nodes are alive: heartbeats and connections in, commands to fence and unfence out. Owned by
- * the controller's loop; nothing here changes metadata by itself.
+ * Node liveness: turns heartbeats and connection events into commands that fence and unfence nodes.
+ * Owned by the controller's loop. Nothing here changes metadata directly.
  */
 @NullMarked
 package io.taffrail.controller.liveness;

@@ -25,12 +25,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The history lines of users, keys, ACLs and quotas, and of audited operations. */
+/** The history events for users, API keys, ACLs, quotas and audited operations. */
 final class AccessHistory {
 
     private AccessHistory() {}
 
-    /** Without anything that a password or a key could be guessed from. Null for bookkeeping. */
+    /**
+     * Omits anything that would help to guess a password or key. Null for internal bookkeeping
+     * events.
+     */
     static @Nullable Told told(AccessEvent event, MetadataImage image) {
         return switch (event) {
             case AclAdded e -> acl("ACL_ADDED", e.acl(), null, facts(e.acl()));

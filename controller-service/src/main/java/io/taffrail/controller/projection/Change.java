@@ -3,15 +3,15 @@ package io.taffrail.controller.projection;
 import io.taffrail.kernel.metadata.MetadataEntry;
 import io.taffrail.kernel.metadata.MetadataImage;
 
-/** What the log tells the projection. */
+/** An update from the metadata log for the projection. */
 sealed interface Change {
 
     MetadataImage after();
 
-    /** How much room it takes in the queue. */
+    /** The share of the queue's capacity that it uses. */
     int weight();
 
-    /** One entry, and the images around it, which share what did not change. */
+    /** An entry with the images before and after it, which share their unchanged parts. */
     record Applied(MetadataEntry entry, MetadataImage before, MetadataImage after)
             implements Change {
         @Override
@@ -20,7 +20,7 @@ sealed interface Change {
         }
     }
 
-    /** The state was replaced, or entries were left out: only the image is known. */
+    /** The state was replaced, or entries were skipped, so only the image is known. */
     record Replaced(MetadataImage after) implements Change {
         @Override
         public int weight() {

@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import org.h2.api.ErrorCode;
 
 /**
- * Has the pool let go of connections whose database H2 has closed, as it does after a write that
- * failed on a full disk. Such a connection calls itself valid and always fails; the next new one
- * opens the database again.
+ * Evicts pooled connections whose database H2 has closed, as it does after a write fails on a full
+ * disk. Such a connection reports that it is valid but always fails. A new connection reopens the
+ * database.
  */
 final class ClosedDatabase implements SQLExceptionOverride {
 

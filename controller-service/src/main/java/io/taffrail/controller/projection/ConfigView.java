@@ -5,7 +5,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import org.hibernate.annotations.Immutable;
 
-/** One setting of one resource, as people list it. */
+/** The query view of one setting of a resource. */
 @Entity
 @Immutable
 @Table(name = "config_view")

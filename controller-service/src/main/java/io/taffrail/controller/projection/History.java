@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tells log entries as history. A pure function of the entry and the image before it, so that
- * telling an entry again gives the same lines under the same ids.
+ * Converts log entries to history events. A pure function of the entry and the image before it, so
+ * that replaying an entry produces the same events with the same ids.
  */
 final class History {
 
@@ -77,7 +77,7 @@ final class History {
         return history;
     }
 
-    /** A row that does not fit would stop the projection. */
+    /** A value that is too long for its column would stop the projection. */
     private static String clipped(String text, int lengthMax) {
         return text.length() <= lengthMax ? text : text.substring(0, lengthMax - 1) + "…";
     }
@@ -195,7 +195,10 @@ final class History {
                 facts(after, isCoordinated));
     }
 
-    /** Whom the change is about: the gateway or broker that has the partition now, or had it. */
+    /**
+     * The node that the change concerns: the partition's new coordinator or leader, or the previous
+     * one if there is none.
+     */
     private static int nodeOf(PartitionImage before, PartitionImage after) {
         if (before.coordinator() != after.coordinator()) {
             return after.hasCoordinator() ? after.coordinator() : before.coordinator();
@@ -203,7 +206,7 @@ final class History {
         return after.hasLeader() ? after.leader() : before.leader();
     }
 
-    /** What weighs most: a change of coordinator or leader, then of replicas, then of the ISR. */
+    /** Names the most significant change: coordinator or leader, then replicas, then ISR. */
     private static String partitionKind(PartitionImage before, PartitionImage after) {
         if (before.coordinator() != after.coordinator()) {
             return "COORDINATOR_CHANGED";

@@ -3,14 +3,13 @@ package io.taffrail.controller.projection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the history: who did what, when, and what it was before and after.
- *
- * @param id the log index and the event's number within its entry in one: rises with time
- * @param topic the topic that it concerns, or null
- * @param nodeId the node that it concerns: for a change of leader the new one, or the old one when
- *     there is no new one; or null
- * @param beforeJson null when there was nothing before
- * @param afterJson null when there is nothing left
+ * A history event: who changed what and when, with the state before and after.
+ * @param id combines the log index and the event's position in its entry, and increases over time
+ * @param topic the affected topic, or null
+ * @param nodeId the affected node, or null; for a leader change, the new leader, or the previous
+ * one if there is none
+ * @param beforeJson null if the resource did not exist before
+ * @param afterJson null if the resource no longer exists
  */
 public record HistoryEvent(
         long id,
@@ -26,10 +25,10 @@ public record HistoryEvent(
         @Nullable String beforeJson,
         @Nullable String afterJson) {
 
-    /** More events than any command can have. */
+    /** Enough bits for more events than any command can produce. */
     private static final int NUMBER_BITS = 20;
 
-    /** Takes the place of events that are missing. */
+    /** A placeholder for missing events. */
     static HistoryEvent gap(long id, long timeMs, String clusterId, String reason) {
         return new HistoryEvent(
                 id,

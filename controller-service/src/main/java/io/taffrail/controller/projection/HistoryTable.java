@@ -11,9 +11,8 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Reads the history for other nodes, as it was written: by id, newest first. Apart from {@link
- * HistoryViews}, which needs Hibernate and counts whole results for its pages. Waits for the
- * database.
+ * Reads raw history rows for other nodes, by descending id. Separate from {@link HistoryViews},
+ * which needs Hibernate and counts the whole result for paging. Blocks on the database.
  */
 public final class HistoryTable {
 
@@ -27,7 +26,7 @@ public final class HistoryTable {
         this.jdbc = new JdbcTemplate(source);
     }
 
-    /** The newest lines that fit, newest first. */
+    /** The newest matching events, newest first. */
     public List<HistoryLine> lines(HistoryQuery query) {
         var sql = new StringBuilder(COLUMNS);
         List<Object> values = new ArrayList<>(List.of(query.beforeId(), query.afterId()));

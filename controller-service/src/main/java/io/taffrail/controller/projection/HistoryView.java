@@ -6,7 +6,7 @@ import jakarta.persistence.Table;
 import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 
-/** One line of the history, as {@link HistoryEvent} describes it. */
+/** The query view of a {@link HistoryEvent}. */
 @Entity
 @Immutable
 @Table(name = "history_event")

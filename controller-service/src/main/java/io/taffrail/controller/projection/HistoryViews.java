@@ -5,7 +5,7 @@ import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/** Reads the history; filtered, sorted and by the page. */
+/** Queries the history, with filtering, sorting and paging. */
 public interface HistoryViews
         extends Repository<HistoryView, Long>, JpaSpecificationExecutor<HistoryView> {
 

@@ -6,7 +6,7 @@ import jakarta.persistence.Table;
 import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 
-/** A broker or gateway, as people list it. */
+/** The query view of a broker or gateway. */
 @Entity
 @Immutable
 @Table(name = "node_view")

@@ -5,7 +5,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import org.hibernate.annotations.Immutable;
 
-/** A partition, as people list it; lists of replicas are ids with commas between them. */
+/** The query view of a partition. Replica lists are comma-separated broker ids. */
 @Entity
 @Immutable
 @Table(name = "partition_view")

@@ -3,6 +3,6 @@ package io.taffrail.controller.projection;
 import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
 import org.springframework.data.repository.Repository;
 
-/** Reads partitions; filtered, sorted and by the page. */
+/** Queries partitions, with filtering, sorting and paging. */
 public interface PartitionViews
         extends Repository<PartitionView, String>, JpaSpecificationExecutor<PartitionView> {}

@@ -23,16 +23,16 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Opens the database and makes its tables. They hold little that the log does not know, so tables
- * of another layout are dropped and filled again, and a file that is damaged is put aside for a new
- * one. Neither keeps a controller from starting, nor does a database server that is down: the
- * writer creates the tables when it is back.
+ * Opens the database and creates its tables. Almost all of their content can be rebuilt from the
+ * log, so tables with another layout are dropped and refilled, and a damaged file is moved aside
+ * and replaced. Neither prevents the controller from starting. Nor does an unavailable database
+ * server: the writer creates the tables when it returns.
  */
 public final class ProjectionDatabase {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProjectionDatabase.class);
 
-    /** Changes with every change of {@code projection.sql}. */
+    /** Must change whenever {@code projection.sql} changes. */
     private static final int LAYOUT = 1;
 
     private static final String DROP_ALL =
@@ -44,7 +44,10 @@ public final class ProjectionDatabase {
                     ErrorCode.FILE_VERSION_ERROR_1,
                     ErrorCode.GENERAL_ERROR_1);
 
-    /** SQLSTATE class 08, and PostgreSQL's states for a server that starts, stops or is full. */
+    /**
+     * SQLSTATE class 08, and PostgreSQL's states for a server that is starting, stopping or out of
+     * connections.
+     */
     private static final Pattern UNAVAILABLE = Pattern.compile("08.*|57P0[123]|53300");
 
     /** How long a query waits for a connection. */
@@ -56,7 +59,7 @@ public final class ProjectionDatabase {
     private ProjectionDatabase() {}
 
     /**
-     * @param connectionsMax queries at a time; one more waits
+     * @param connectionsMax the limit on concurrent queries; additional ones wait
      */
     public static HikariDataSource open(
             String jdbcUrl, String user, String password, int connectionsMax) {
@@ -66,7 +69,7 @@ public final class ProjectionDatabase {
             return source;
         } catch (RuntimeException failure) {
             if (isUnavailable(failure)) {
-                // The writer's first attempt logs why.
+                // The writer's first attempt logs the cause.
                 return source;
             }
             source.close();
@@ -87,7 +90,6 @@ public final class ProjectionDatabase {
         return fresh;
     }
 
-    /** The writer of that database. */
     public static ProjectionWriter writer(DataSource source, int historyEventsMax) {
         return new ProjectionWriter(
                 new ProjectionTables(new JdbcTemplate(source)),
@@ -132,14 +134,14 @@ public final class ProjectionDatabase {
         }
     }
 
-    /** Not a wrong password or a missing driver, which no retry repairs. */
+    /** False for a wrong password or a missing driver, which a retry cannot fix. */
     private static boolean isUnavailable(RuntimeException failure) {
         return failure instanceof CannotGetJdbcConnectionException
                 && failure.getCause() instanceof SQLException sql
                 && UNAVAILABLE.matcher(String.valueOf(sql.getSQLState())).matches();
     }
 
-    /** The H2 file that could not be read, if that is what went wrong. */
+    /** The H2 file, if the failure means that it is damaged; otherwise null. */
     private static @Nullable Path damagedFile(String jdbcUrl, Throwable failure) {
         if (!jdbcUrl.startsWith(H2_FILE)) {
             return null;

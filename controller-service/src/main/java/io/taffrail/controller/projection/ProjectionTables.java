@@ -21,9 +21,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Writes the tables: whole batches of plain SQL that H2 and PostgreSQL both understand, since an
- * entity manager would read each row before it replaces it. A row is stored by deleting the old one
- * and inserting the new one.
+ * Writes the tables in batches of plain SQL that works on both H2 and PostgreSQL, because an entity
+ * manager would read each row before replacing it. A row is updated by deleting and reinserting it.
  */
 public final class ProjectionTables {
 
@@ -39,7 +38,7 @@ public final class ProjectionTables {
         this.jdbc = jdbc;
     }
 
-    /** The cluster and the log index that the tables stand for. */
+    /** The cluster and the log index that the tables reflect. */
     record Position(String clusterId, long appliedIndex) {
         static final Position NONE = new Position("", 0);
     }
@@ -70,7 +69,7 @@ public final class ProjectionTables {
         jdbc.update("delete from projection_position");
     }
 
-    /** All state tables as the image has them; the history stays. */
+    /** Replaces the content of all state tables with the image. The history is kept. */
     void replaceState(MetadataImage image) {
         clearState();
         storeTopics(List.copyOf(image.topics()), image.appliedIndex());
@@ -135,7 +134,7 @@ public final class ProjectionTables {
         };
     }
 
-    /** The nodes as the image has them; those that it does not have are deleted. */
+    /** Stores the nodes from the image, and deletes those that are not in it. */
     void storeNodes(Collection<Integer> ids, MetadataImage image) {
         batch(
                 "delete from node_view where id = ?",
@@ -164,7 +163,7 @@ public final class ProjectionTables {
                 rows);
     }
 
-    /** The settings of those resources as the image has them. */
+    /** Replaces the settings of the resources with those in the image. */
     void storeConfigs(Collection<ConfigResource> resources, MetadataImage image) {
         batch(
                 "delete from config_view where resource_type = ? and resource_name = ?",
@@ -188,7 +187,7 @@ public final class ProjectionTables {
                 rows);
     }
 
-    /** An event that the database cannot store leaves a gap in its place. */
+    /** An event that the database cannot store is replaced by a gap event. */
     void insertHistory(List<HistoryEvent> events, String clusterId) {
         Set<Object> skippedIds = insertEvents(events);
         insertEvents(
@@ -226,7 +225,7 @@ public final class ProjectionTables {
                         .toList());
     }
 
-    /** Deletes the oldest lines beyond that number. */
+    /** Deletes the oldest events that exceed the limit. */
     void trimHistory(int eventsMax) {
         jdbc.queryForList(
                         "select id from history_event order by id desc offset ? rows fetch next 1 rows only",
@@ -241,7 +240,7 @@ public final class ProjectionTables {
         }
     }
 
-    /** Skips the rows that no retry could store, and returns their first values. */
+    /** Skips the rows that no retry could store, and returns the first column of each. */
     private Set<Object> batch(String sql, List<Object[]> rows) {
         Set<Object> skipped = new HashSet<>();
         for (int from = 0; from < rows.size(); from += BATCH_ROWS) {

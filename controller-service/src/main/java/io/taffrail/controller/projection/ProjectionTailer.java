@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Carries the log into the database, on a thread of its own, so that a slow disk under the database
- * never slows the log. The queue between them is bounded by events; when it is full, what waits is
- * dropped and the database catches up from the image, and the history says so.
+ * Writes the log to the database on its own thread, so that a slow database never slows the log.
+ * The queue between them is limited by event count. When it is full, the queued changes are
+ * dropped, the database catches up from the image, and the history records a gap.
  */
 public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseable {
 
@@ -27,9 +27,9 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
     private static final long RETRY_MS = 1_000;
 
     /**
-     * After a write the thread rests for so many times as long, within the bound: thousands of
-     * partitions that change their leaders are for the brokers to follow first, and for people to
-     * read about later. What changes twice meanwhile is written once.
+     * After a write, the thread pauses for this multiple of the write's duration, up to a limit.
+     * When thousands of partitions change leaders, updating the brokers is more urgent than
+     * updating the query database. State that changes twice during the pause is written once.
      */
     private static final int REST_FACTOR = 4;
 
@@ -75,7 +75,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
     @Override
     public void onLeadership(boolean isLeader) {}
 
-    /** Waits until everything told so far is in the database; false when that takes too long. */
+    /** Waits until all changes so far are in the database. Returns false on timeout. */
     public boolean awaitCaughtUp(long timeoutMs) throws InterruptedException {
         long leftNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         lock.lockInterruptibly();
@@ -95,7 +95,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
         }
     }
 
-    /** Writes what waits, within a bound, and stops. */
+    /** Writes the queued changes, with a time limit, and stops. */
     @Override
     public void close() throws InterruptedException {
         if (thread.isAlive()) {
@@ -144,7 +144,7 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
         }
     }
 
-    /** Not while a caller waits for what is queued. */
+    /** Ends early if a caller is waiting for the queued changes. */
     private void rest(long restNs) {
         long leftNs = restNs;
         lock.lock();
@@ -160,8 +160,8 @@ public final class ProjectionTailer implements MetadataLog.Listener, AutoCloseab
     }
 
     /**
-     * A failed write is retried until it succeeds: the log goes on without us, and the queue is
-     * bounded.
+     * Retries a failed write until it succeeds. This is safe because the log does not wait for the
+     * projection, and the queue has a size limit.
      */
     private void write(List<Change> batch) {
         boolean written = false;

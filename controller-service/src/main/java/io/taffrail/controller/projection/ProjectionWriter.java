@@ -29,9 +29,9 @@ import java.util.UUID;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
- * Brings the tables to the state after a batch of changes, in one transaction together with the
- * index that they then stand for: after a crash they stand for some index, and changes up to it are
- * skipped when they are told again. Used by the tailer's thread alone.
+ * Applies a batch of changes to the tables in one transaction, together with the resulting log
+ * index. After a crash, the tables are consistent with some index, and replayed changes up to that
+ * index are skipped. Used only by the tailer's thread.
  */
 public final class ProjectionWriter {
 
@@ -42,14 +42,14 @@ public final class ProjectionWriter {
     private int writtenSinceTrim;
     private boolean mayLackTables = true;
 
-    /** Up to where the tables stood after the last write. */
+    /** The log index of the tables after the last write. */
     private long writtenIndex;
 
     /**
-     * @param preparation makes the tables that are not there. It runs before the first write, since
-     *     the database may have been down at the start, and after a write that failed: a database
-     *     that was closed by the failure may have lost its youngest tables too
-     * @param historyEventsMax how many lines of history are kept
+     * @param preparation creates missing tables. It runs before the first write, because the
+     * database may have been down at startup, and after a failed write, because a database that the
+     * failure closed may have lost its newest tables
+     * @param historyEventsMax the number of history events to keep
      */
     ProjectionWriter(
             ProjectionTables tables,
@@ -84,7 +84,7 @@ public final class ProjectionWriter {
         var touched = new Touched();
         long index = position.appliedIndex();
         if (index < writtenIndex && index < last.appliedIndex()) {
-            // A database that was closed by a failure may have lost what it had acknowledged.
+            // A database that was closed by a failure may have lost acknowledged writes.
             touched.everything = true;
             history.add(gap(index, writtenIndex, last, nowMs));
         }
@@ -120,7 +120,7 @@ public final class ProjectionWriter {
                 && !position.clusterId().equals(image.clusterId());
     }
 
-    /** Only the image is known of what happened in between; say so where people look for it. */
+    /** Records in the history that the events between the two indexes are missing. */
     private static HistoryEvent gap(long fromIndex, long toIndex, MetadataImage image, long nowMs) {
         return HistoryEvent.gap(
                 HistoryEvent.id(toIndex, 0),
@@ -166,7 +166,7 @@ public final class ProjectionWriter {
 
     private record PartitionKey(UUID topicId, int partition) {}
 
-    /** What a batch touched; its final state is read from the last image, once. */
+    /** The resources that a batch changed. Their state is read once, from the last image. */
     private static final class Touched {
         boolean everything;
         final Set<UUID> topics = new HashSet<>();
@@ -196,7 +196,7 @@ public final class ProjectionWriter {
                 case ProducerIdsAllocated _ -> {}
                 case FeatureLevelChanged _ -> {}
                 case MetadataEvent.RecoveryEvent _ -> {}
-                // The database shows no users: who may read it need not know them.
+                // The database omits users, because its readers need not know them.
                 case MetadataEvent.AccessEvent _ -> {}
             }
         }

@@ -5,7 +5,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import org.hibernate.annotations.Immutable;
 
-/** A topic, as people list it; Hibernate reads the row and never writes it. */
+/** The query view of a topic. Hibernate reads the row and never writes it. */
 @Entity
 @Immutable
 @Table(name = "topic_view")

@@ -5,7 +5,7 @@ import org.springframework.data.jpa.repository.JpaSpecificationExecutor;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/** Reads topics; filtered, sorted and by the page. */
+/** Queries topics, with filtering, sorting and paging. */
 public interface TopicViews
         extends Repository<TopicView, String>, JpaSpecificationExecutor<TopicView> {
 

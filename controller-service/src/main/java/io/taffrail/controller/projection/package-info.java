@@ -1,6 +1,6 @@
 /**
- * The database that people query: what the metadata is, and how it became so. It follows the log on
- * a thread of its own and can be deleted at any time; no rule ever reads it.
+ * The query database, with the current metadata and its history. It follows the log on its own
+ * thread and can be deleted at any time. No decision rule reads it.
  */
 @NullMarked
 package io.taffrail.controller.projection;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The state that a log of commands has led to. One thread applies; separate from the logs so that
- * the real one and the one in memory cannot differ in what they make of a command.
+ * The state that results from applying the log, on a single thread. The Raft log and the in-memory
+ * log share this class, so that they cannot apply a command differently.
  */
 final class AppliedState {
 
@@ -47,7 +47,7 @@ final class AppliedState {
         return decision.reply();
     }
 
-    /** A newer build decides by rules that this one does not have. */
+    /** Fails if the metadata requires the decision rules of a newer release. */
     private static void requireKnownRules(MetadataImage image) {
         short level = image.featureLevel(RulesLevels.FEATURE);
         if (level > RulesLevels.SUPPORTED.max()) {

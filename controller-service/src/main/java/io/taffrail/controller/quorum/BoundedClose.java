@@ -11,10 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes what may never come back. Ratis joins its threads without a limit, and an election that
- * begins while it closes can keep them; a controller that is told to stop stops all the same. What
- * is left behind is what a kill leaves: the log on disk is synced entry by entry, so nothing is
- * lost.
+ * Closes a resource with a time limit. Ratis joins its threads without a timeout, and an election
+ * that starts during the close can keep them running, but the controller must still stop. Giving up
+ * is equivalent to a kill, and loses nothing because each log entry is synced.
  */
 final class BoundedClose {
 
@@ -23,7 +22,7 @@ final class BoundedClose {
     private BoundedClose() {}
 
     /**
-     * @param name of the thing, for the message and the thread
+     * @param name the resource's name, for the log message and the thread
      * @return whether it closed in time
      */
     static boolean close(String name, Closeable closeable, Duration limit) throws IOException {

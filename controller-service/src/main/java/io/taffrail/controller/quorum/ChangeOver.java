@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when a controller with a certificate also accepts plaintext, which controllers send
  * during a security transition. It does so during its own transition, while it receives {@link
- * TransitionNotices}, and after its transition until no peer needs it. A file beside the log
- * records the last of these.
+ * TransitionNotices}, and after its transition until no peer needs it. A marker file next to the
+ * log records the last of these.
  */
 final class ChangeOver implements GrpcServices.Customizer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeOver.class);
 
-    /** No operator needs longer from one controller to the next. */
+    /** Enough time for an operator to proceed from one controller to the next. */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
     private static final Duration NOTICE_VALIDITY = Duration.ofMinutes(1);
@@ -43,14 +43,14 @@ final class ChangeOver implements GrpcServices.Customizer {
     private volatile long noticeEndNs = System.nanoTime();
 
     /**
-     * @param quiet after how long without plain text no controller is expected to speak it
+     * @param quiet the time without plaintext connections after which no more are expected
      */
     ChangeOver(QuorumKeys keys, Duration quiet) throws IOException {
         this.encrypting = GrpcUtil.buildSslContextForServer(RatisProperties.tls(keys));
         this.quiet = quiet;
     }
 
-    /** What Ratis takes beside its properties, for a controller that is about to start. */
+    /** The Ratis parameters, which supplement its properties, for a controller that is starting. */
     static Parameters parameters(QuorumConfig config) throws IOException {
         QuorumKeys keys = config.keys();
         Parameters parameters = RatisProperties.parameters(keys);
@@ -75,7 +75,7 @@ final class ChangeOver implements GrpcServices.Customizer {
         return parameters;
     }
 
-    /** Takes no plain text any more once no controller speaks it, and removes the file then. */
+    /** Stops accepting plaintext and deletes the marker once no controller uses plaintext. */
     void endWhenQuiet(Path marker) {
         CompletableFuture.delayedExecutor(quiet.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> {
@@ -104,7 +104,7 @@ final class ChangeOver implements GrpcServices.Customizer {
     @Override
     public NettyServerBuilder customize(
             NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-        // For gRPC itself all is plain text: what is encrypted is decrypted before.
+        // gRPC sees only plaintext, because the listener decrypts TLS connections first.
         return builder.sslContext(null)
                 .channelFactory(
                         () -> new EitherKindListener(encrypting, this::takesPlain, this::onNotice));

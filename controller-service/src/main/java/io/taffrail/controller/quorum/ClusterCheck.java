@@ -24,7 +24,7 @@ final class ClusterCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCheck.class);
 
-    /** A peer that hangs must not delay a start: {@link #admits} checks it later. */
+    /** A hanging peer must not delay startup. {@link #admits} checks it later. */
     private static final long START_WAIT_MS = 3_000;
 
     private final QuorumConfig config;
@@ -50,9 +50,9 @@ final class ClusterCheck {
     }
 
     /**
-     * Before the log is opened: one that lists no other voter elects its controller at once.
-     *
-     * @throws UnreadableMetadata when a majority of the peers belongs to another cluster
+     * Runs before the log is opened, because a log with no other voter elects its controller
+     * immediately.
+     * @throws UnreadableMetadata if a majority of the peers belongs to another cluster
      */
     void beforeStart() {
         if (config.isAlone() || ownId.get().isEmpty()) {
@@ -73,12 +73,14 @@ final class ClusterCheck {
         }
     }
 
-    /** Whether Raft messages of that controller are accepted. Waits for its response. */
+    /**
+     * Whether to accept Raft messages from the controller. Blocks while querying its cluster id.
+     */
     boolean admits(int senderId, boolean isLeader) {
         String own = ownId.get();
         Optional<QuorumConfig.Peer> sender =
                 config.peers().stream().filter(peer -> peer.id() == senderId).findFirst();
-        // An only voter takes part in every voter change, so its own cluster has no other leader.
+        // A sole voter takes part in every voter change, so its cluster cannot have another leader.
         if (sender.isEmpty() && config.peers().size() == 1 && isOnlyVoter.getAsBoolean()) {
             if (isLeader) {
                 onBroken.accept(

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code cluster-id}, which names the cluster of the log beside it. The log itself reveals
- * that only when Ratis runs, and by then it votes.
+ * The file {@code cluster-id}, which identifies the cluster of the log next to it. The id in the
+ * log is only available once Ratis is running, and by then the controller votes.
  */
 final class ClusterIdFile implements MetadataLog.Listener {
 
@@ -33,7 +33,7 @@ final class ClusterIdFile implements MetadataLog.Listener {
         return id;
     }
 
-    /** A file without a log is removed: that controller may join any cluster. */
+    /** Deletes the file if there is no log, because the controller may then join any cluster. */
     void load(boolean hasLog) throws IOException {
         if (hasLog && Files.exists(file)) {
             id = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();

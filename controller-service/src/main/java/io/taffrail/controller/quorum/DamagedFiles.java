@@ -6,19 +6,16 @@ import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
 
 /**
- * A log or a snapshot whose bytes are not the ones that were written. Apart from any other failure
- * of a start (a port that is taken, a directory that cannot be read), after which the log is as
- * good as before and must stay where it is.
- *
- * @param what in words
+ * A corrupt log or snapshot. Distinct from other startup failures, such as a port in use or an
+ * unreadable directory, after which the log is intact and must stay in place.
+ * @param what a description of the damage
  */
 record DamagedFiles(String what) {
 
     /**
-     * What kept the log from being opened, when that is damage that the other controllers can
-     * repair.
-     *
-     * @throws IOException the failure, when it is no damage, or there are no others
+     * Classifies a failure to open the log, and returns it if it is damage that the other
+     * controllers can repair.
+     * @throws IOException if the failure is not damage, or there are no other controllers
      */
     static DamagedFiles in(QuorumConfig config, Exception failure) throws IOException {
         String what =
@@ -48,7 +45,7 @@ record DamagedFiles(String what) {
         return cause instanceof ChecksumException || cause instanceof CorruptedFileException;
     }
 
-    /** The first cause that says what is wrong with the bytes, or else the last one. */
+    /** The first cause that describes the corruption, or else the root cause. */
     private static Throwable cause(Throwable failure) {
         Throwable cause = failure;
         while (!(cause instanceof ChecksumException || cause instanceof CorruptedFileException)

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a controller alive on a full disk. Ratis writes its own files and never retries a write, so
- * this thread releases the reserve ahead of it. If a write fails anyway, it closes the Raft server,
- * and opens it again when there is space.
+ * this thread releases the disk reserve before Ratis runs out of space. If a write fails anyway, it
+ * closes the Raft server, and reopens it when there is space.
  */
 final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);

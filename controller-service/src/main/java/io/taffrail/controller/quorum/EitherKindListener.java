@@ -14,12 +14,12 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listening socket whose connections may be encrypted or not: the first byte tells. What stands
- * behind it sees plain text in either case.
+ * A listening socket that accepts both TLS and plaintext, distinguished by the first byte. Later
+ * handlers see plaintext in both cases.
  */
 final class EitherKindListener extends NioServerSocketChannel {
 
-    /** How TLS begins; HTTP/2 begins with a letter. */
+    /** The first byte of a TLS connection. HTTP/2 begins with a letter. */
     private static final byte HANDSHAKE = 22;
 
     private final SslContext encrypting;
@@ -27,8 +27,9 @@ final class EitherKindListener extends NioServerSocketChannel {
     private final Runnable onNotice;
 
     /**
-     * @param takesPlain whether a connection in plain text may stay
-     * @param onNotice for each of the {@link TransitionNotices} of an authenticated controller
+     * @param takesPlain whether to accept a plaintext connection
+     * @param onNotice called for each of the {@link TransitionNotices} from an authenticated
+     * controller
      */
     EitherKindListener(SslContext encrypting, Predicate<Channel> takesPlain, Runnable onNotice) {
         this.onNotice = onNotice;
@@ -75,12 +76,12 @@ final class EitherKindListener extends NioServerSocketChannel {
             } else {
                 context.pipeline().remove(greeting);
             }
-            // What was read goes on to the next handler.
+            // Removing the decoder passes its buffered bytes to the next handler.
             context.pipeline().remove(this);
         }
     }
 
-    /** Holds what the server says first until it is known how to say it. */
+    /** Holds back the server's first writes until it is known whether the connection uses TLS. */
     private static final class Greeting extends ChannelOutboundHandlerAdapter {
 
         private @Nullable PendingWriteQueue held;
@@ -95,7 +96,7 @@ final class EitherKindListener extends NioServerSocketChannel {
 
         @Override
         public void flush(ChannelHandlerContext context) {
-            // There is nothing behind it yet.
+            // Nothing has been passed on yet, so there is nothing to flush.
         }
 
         @Override

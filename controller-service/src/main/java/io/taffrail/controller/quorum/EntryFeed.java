@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The last decided entries, kept for the nodes that follow the log, and a bell for those that wait.
- * Written by the thread that applies the log, read by any; a short lock guards it. A follower that
- * is further behind than what is kept gets the whole image.
+ * Keeps the most recent entries for the nodes that follow the log, and notifies waiting fetches.
+ * Written by the thread that applies the log and read by any thread, under a briefly held lock. A
+ * follower that is behind the retained entries receives the whole image.
  */
 public final class EntryFeed implements MetadataLog.Listener {
 
-    /** What one answer carries, so that a far follower does not take all of a node's memory. */
+    /** Limits one response, so that catching up cannot exhaust a node's memory. */
     private static final int ANSWER_EVENTS_MAX = 20_000;
 
     private final int eventsMax;
@@ -24,11 +24,11 @@ public final class EntryFeed implements MetadataLog.Listener {
     private final Map<Long, Runnable> waiting = new HashMap<>();
     private int recentEvents;
     private long nextTicket;
-    // Everything up to this index may have been forgotten.
+    // Entries up to this index may have been evicted.
     private long floorIndex;
 
     /**
-     * @param eventsMax how many events are kept; the last entry is kept whatever its size
+     * @param eventsMax the number of events to keep; the last entry is kept regardless of its size
      */
     public EntryFeed(int eventsMax) {
         this.eventsMax = eventsMax;
@@ -75,14 +75,14 @@ public final class EntryFeed implements MetadataLog.Listener {
     }
 
     /**
-     * The entries after that index, oldest first and none skipped; an empty list when there are
-     * none yet, and nothing at all when they were forgotten and only the whole image helps.
+     * The consecutive entries after the index, oldest first. Returns an empty list if there are
+     * none yet, and an empty optional if they were evicted and the follower needs the whole image.
      */
     public synchronized Optional<List<MetadataEntry>> after(long index) {
         if (index < floorIndex) {
             return Optional.empty();
         }
-        // From the end, since most followers lack only what came last.
+        // Searches from the end, because most followers lack only the latest entries.
         var missing = new ArrayDeque<MetadataEntry>();
         var newestFirst = recent.descendingIterator();
         while (newestFirst.hasNext()) {
@@ -105,9 +105,9 @@ public final class EntryFeed implements MetadataLog.Listener {
     }
 
     /**
-     * Rings once when there is something after that index; at once when there is already.
-     *
-     * @return a ticket to stop waiting with
+     * Runs the callback once when there is an entry after the index, or immediately if there
+     * already is one.
+     * @return a ticket for cancelling the wait
      */
     public long ring(long index, Runnable bell) {
         long ticket;

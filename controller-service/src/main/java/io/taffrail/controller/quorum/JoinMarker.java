@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The file {@code joining}, which stands beside a log that is not whole yet. A controller that
- * finds it at its start throws that log away and joins again: what it has of it may end anywhere,
- * and a vote by such a log can undo what was acknowledged.
+ * The file {@code joining}, which marks the log next to it as incomplete. A controller that finds
+ * it at startup deletes the log and joins again, because the log may end anywhere, and voting with
+ * it could lose acknowledged entries.
  *
- * <p>Its content is one word: {@code member} when this controller had its place before and may take
- * it again by itself, {@code guest} when an operator has to give it one. The file is synced before
- * the first byte of the log and goes after the last one that was missing.
+ * <p>The file contains one word: {@code member} if this controller was a voter before and may
+ * rejoin by itself, or {@code guest} if an operator must add it. It is synced before the first byte
+ * of the log is written, and deleted once the log is complete.
  *
  * <p>With {@code newcomer}, the controller has an id that never voted. It adds itself, and keeps
  * its log at a restart: no prefix of that log makes it a voter too early, and a quorum of two could
@@ -81,7 +81,7 @@ public final class JoinMarker {
         syncDirectory();
     }
 
-    /** Whether there is a log, whole or not: Ratis keeps each in a directory of its own. */
+    /** Whether a log exists, complete or not. Ratis keeps each log in its own subdirectory. */
     boolean hasLog() throws IOException {
         return !logs().isEmpty();
     }
@@ -98,7 +98,7 @@ public final class JoinMarker {
         }
     }
 
-    /** Throws away the log that the marker stands beside; the marker stays. */
+    /** Deletes the log and keeps the marker. */
     void deleteLog() throws IOException {
         for (Path log : logs()) {
             deleteAll(log);
@@ -106,7 +106,10 @@ public final class JoinMarker {
         syncDirectory();
     }
 
-    /** Keeps the log where Ratis does not open it, instead of the one that was put there before. */
+    /**
+     * Moves the log to where Ratis does not open it, replacing any log that was moved there
+     * earlier.
+     */
     Path putLogAside() throws IOException {
         Path aside = directory.resolve(DAMAGED);
         if (Files.exists(aside)) {

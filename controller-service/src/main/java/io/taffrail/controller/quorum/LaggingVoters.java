@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells which voters have less than their leader counts for them. A voter has at any time what was
- * counted for it before, so one that was asked afterwards and says less has lost it, or never had
- * it. Only who says less in two looks of one term, one right after the other, is called short: what
- * a single answer says may be of a log that is just being opened, or of a leader that is no more.
+ * Detects voters whose log is shorter than the leader's match index for them. A voter must always
+ * have the entries counted for it earlier, so one that later reports fewer has lost them or never
+ * had them. A voter is only reported after two consecutive audits in the same term, because a
+ * single response may come from a log that is still opening, or reach a deposed leader.
  */
 final class LaggingVoters {
 
-    /** Handing over stops the changes for a moment, which must not become the usual state. */
+    /** The minimum time between findings, because a leadership transfer briefly blocks changes. */
     static final long PAUSE_MS = 60_000;
 
     private long term;
@@ -22,10 +22,9 @@ final class LaggingVoters {
     private long foundMs;
 
     /**
-     * A voter that answered.
-     *
-     * @param counted the last entry that was counted for it before it was asked
-     * @param has the last entry that it has, as it says
+     * A voter's response.
+     * @param counted the last entry that the leader counted for it before the query
+     * @param has the last entry that it reports
      */
     record Answer(int id, LogEnd counted, LogEnd has) {
         boolean isShort() {
@@ -34,8 +33,9 @@ final class LaggingVoters {
     }
 
     /**
-     * @param voters those that are short; one at least
-     * @param successors those that have all that is counted for them, and can lead instead
+     * @param voters the lagging voters; at least one
+     * @param successors the voters that have every entry counted for them, and can take over as
+     * leader
      */
     record Finding(List<Answer> voters, Set<Integer> successors) {
         Finding {
@@ -45,10 +45,10 @@ final class LaggingVoters {
     }
 
     /**
-     * @param term in which the leader asked
-     * @param answers of all voters that answered; one that is silent does not count as lagging
-     * @param nowMs of a clock that does not jump
-     * @return what something is to be done about now
+     * @param term the term in which the leader queried the voters
+     * @param answers the responses received; a voter that did not respond does not count as lagging
+     * @param nowMs from a monotonic clock
+     * @return the finding to act on, if any
      */
     Optional<Finding> look(long term, List<Answer> answers, long nowMs) {
         Set<Integer> beforeThat = term == this.term ? before : Set.of();

@@ -3,7 +3,7 @@ package io.taffrail.controller.quorum;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -22,22 +22,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves leadership before a leader goes. No client misses one that stops then. One that is removed
- * from the voters has to, because a leader whose own removal Ratis commits closes itself under the
- * lock that its pending writes wait for, and waits for them. One that counts wrongly what another
- * has goes so that the next one counts from the start.
+ * Transfers leadership to another voter, in three cases. A leader that is stopping does so to avoid
+ * an interruption for clients. A leader that is being removed from the voters must: when Ratis
+ * commits a leader's own removal, it closes the leader under a lock that its pending writes need,
+ * and then waits for them. A leader with a wrong match index for a voter does so because its
+ * successor starts with new match indexes.
  */
 final class LeadershipTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
 
-    /** Longer than a vote takes; after that an election is the quicker way. */
+    /** Longer than a vote takes. After this time, an election is quicker. */
     private static final long HAND_OVER_MS = 1_000;
 
     /** No election follows a failed removal, and the successor may have only just started. */
     private static final long REMOVAL_HAND_OVER_MS = 5_000;
 
-    /** A successor answers once the first entry of its term is committed. */
+    /** A successor responds once the first entry of its term is committed. */
     private static final RetryPolicy UNTIL_IT_LEADS =
             RetryPolicies.retryUpToMaximumCountWithFixedSleep(
                     50, TimeDuration.valueOf(100, TimeUnit.MILLISECONDS));
@@ -53,9 +54,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Makes the other voter lead whose log reaches furthest.
-     *
-     * @return the new leader; empty when the transfer failed, and then the others elect one
+     * Transfers leadership to the other voter with the longest log.
+     * @return the new leader; empty if the transfer failed, in which case the others elect one
      */
     Optional<QuorumConfig.Peer> handOver() {
         return handOverWithin(HAND_OVER_MS);
@@ -74,10 +74,9 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Makes that one lead of these other voters whose log reaches furthest.
-     *
-     * @return the new leader; empty when there is none of these
-     * @throws IOException when it did not work out, or when that is unknown
+     * Transfers leadership to the matching voter with the longest log.
+     * @return the new leader; empty if no other voter matches
+     * @throws IOException if the transfer failed or its outcome is unknown
      */
     Optional<QuorumConfig.Peer> handOver(Predicate<QuorumStatus.Voter> among) throws IOException {
         return handOver(among, HAND_OVER_MS);
@@ -100,12 +99,12 @@ final class LeadershipTransfer {
         return furthest.map(LeadershipTransfer::peer);
     }
 
-    /** Has a successor remove this controller, and waits for that. */
+    /** Transfers leadership, and waits for the successor to remove this controller. */
     CommandReply removeItself() {
         Optional<QuorumConfig.Peer> successor = handOverWithin(REMOVAL_HAND_OVER_MS);
         if (successor.isEmpty()) {
             return Refused.because(
-                    Rejection.REQUEST_TIMED_OUT,
+                    ErrorCode.REQUEST_TIMED_OUT,
                     "controller %d is the leader and was not removed, because no other voter took over within %d"
                             + " ms: check that the others are running, and retry",
                     config.nodeId(),
@@ -123,7 +122,7 @@ final class LeadershipTransfer {
             return new Accepted();
         } catch (IOException e) {
             return Refused.because(
-                    Rejection.REQUEST_TIMED_OUT,
+                    ErrorCode.REQUEST_TIMED_OUT,
                     "controller %d, which took over from controller %d, did not confirm the removal (%s): check"
                             + " the voters before you retry",
                     successor.get().id(),

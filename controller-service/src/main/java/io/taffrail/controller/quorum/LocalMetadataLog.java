@@ -7,7 +7,7 @@ import io.taffrail.controller.command.CommandStamp;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.StampedCommand;
 import io.taffrail.controller.decide.FeatureRules;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.nio.ByteBuffer;
@@ -17,15 +17,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A metadata log of one controller, in memory: for tests and for the simulation, whose disk and
- * clock it takes. It applies in the caller's thread, one command at a time, and sends each through
- * its bytes, so that what could not be logged fails here too.
+ * An in-memory metadata log of a single controller, for tests and for the simulation, which
+ * supplies its clock. Commands are applied one at a time on the caller's thread. Each is encoded
+ * and decoded first, so that a command that could not be logged also fails here.
  */
 public final class LocalMetadataLog implements MetadataLog {
 
     private static final CommandReply ALONE =
             Refused.because(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "an in-memory log always has exactly one controller");
 
     private final AppliedState state = new AppliedState();
@@ -95,7 +95,7 @@ public final class LocalMetadataLog implements MetadataLog {
         return CompletableFuture.completedFuture(ALONE);
     }
 
-    /** There is no other one. */
+    /** There is no other controller. */
     @Override
     public void resign() {}
 

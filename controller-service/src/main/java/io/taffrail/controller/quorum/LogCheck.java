@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at a log's files before Ratis opens them. Ratis forgives an entry at the end of a log only
- * when the file ends with it; behind what a power loss leaves of one lie zeros, and it would give
- * the whole log up for damaged. It also takes an emptied or missing last file for a shorter log.
+ * Checks the log files before Ratis opens them. Ratis tolerates a partial last entry only if the
+ * file ends with it. After a power loss, zeros follow the partial entry, and Ratis would treat the
+ * whole log as corrupt. Ratis also mistakes an emptied or missing last file for a shorter log.
  */
 final class LogCheck {
 
@@ -32,16 +32,15 @@ final class LogCheck {
     private final Path directory;
 
     /**
-     * @param directory where Ratis has its logs, each in a directory of its own
+     * @param directory the Ratis storage directory, with one subdirectory per log
      */
     LogCheck(Path directory) {
         this.directory = directory;
     }
 
     /**
-     * Cuts off a write that was never acknowledged, as it was not synced when the power went.
-     *
-     * @throws CorruptedFileException that names the file and the place, when anything else is wrong
+     * Truncates a torn write, which was not synced before a power loss and so never acknowledged.
+     * @throws CorruptedFileException for any other damage, with the file and position
      */
     void mend() throws IOException {
         long snapshotIndex =
@@ -116,7 +115,7 @@ final class LogCheck {
                 && name.matcher(path.getFileName().toString()).matches();
     }
 
-    /** The others were synced when they were finished. */
+    /** The other segments were synced when they were closed. */
     private static boolean isWrittenTo(Path path) {
         return path.getFileName().toString().startsWith("log_inprogress_");
     }

@@ -2,14 +2,13 @@ package io.taffrail.controller.quorum;
 
 /**
  * The last entry of a log.
- *
- * @param term the term that the entry was written in, or 0 when it is not known any more
- * @param index its place, or -1 in a log without entries
+ * @param term the term in which the entry was written, or 0 if it is no longer known
+ * @param index its index, or -1 for an empty log
  */
 record LogEnd(long term, long index) {
 
     /**
-     * Along a log neither places nor terms fall, so one that ends before either lacks the entry.
+     * Indexes and terms never decrease in a log, so a log that ends before either lacks the entry.
      */
     boolean mayHold(LogEnd entry) {
         return entry.index <= index && entry.term <= term;

@@ -6,14 +6,13 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * What lies in one file of Ratis' segmented log: the word {@code RaftLog1}, then entries, each its
- * length (varint), so many bytes and the CRC-32C of both (four bytes, most significant first), then
- * zeros, since the file is made longer in advance.
- *
+ * One segment file of the Ratis log. It contains the header {@code RaftLog1}, then the entries,
+ * then zeros, because the file is preallocated. Each entry consists of its length (varint), that
+ * many bytes, and the CRC-32C of both (four bytes, big-endian).
  * @param bytes the whole file
- * @param wholeBytes how much of it is header, whole entries and nothing behind them but zeros;
- *     where the first thing that is none of these begins, or the file's length
- * @param entries how many whole entries come before that
+ * @param wholeBytes the position of the first invalid data, or the file's length if it contains
+ * only the header, complete entries and trailing zeros
+ * @param entries the number of complete entries before that position
  */
 record LogFile(byte[] bytes, int wholeBytes, int entries) {
 
@@ -22,7 +21,7 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
     private static final int LENGTH_BYTES_MAX = 5;
     private static final int NO_ENTRY = -1;
 
-    /** What a disk writes whole or not at all. */
+    /** The unit that a disk writes atomically. */
     private static final int SECTOR_BYTES = 512;
 
     static LogFile of(byte[] bytes) {
@@ -43,15 +42,15 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
     }
 
     /**
-     * Whether what is wrong is what a power loss leaves of a write that was not synced: some of its
-     * sectors never reached the disk and are zero as before, and nothing was written behind it. An
-     * entry behind it says that its write had long been synced, so that this is damage.
+     * Whether the invalid data is a torn write after a power loss: some of its sectors never
+     * reached the disk and are still zero, and nothing follows it. A valid entry after it proves
+     * that the write had been synced, so the file is corrupt.
      */
     boolean isTorn() {
         return !isWhole() && hasLostSector() && !hasEntryBehind() && !isOneBitOff();
     }
 
-    /** Whether all that lies in one sector, of what is wrong, is zero. */
+    /** Whether the part of the invalid entry in any one sector is all zeros. */
     private boolean hasLostSector() {
         int end = (int) Math.min(claimedEnd(), bytes.length);
         for (int from = wholeBytes; from < end; ) {
@@ -64,14 +63,20 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
         return false;
     }
 
-    /** Where the entry would end by its own length, if it has one. */
+    /**
+     * The end of the entry according to its length field, or the end of the file if that is
+     * invalid.
+     */
     private long claimedEnd() {
         var in = ByteBuffer.wrap(bytes, wholeBytes, bytes.length - wholeBytes);
         long length = varint(in);
         return length <= 0 ? bytes.length : in.position() + length + CHECKSUM_BYTES;
     }
 
-    /** A flipped bit can make an entry's length reach into the zeros, which then look lost. */
+    /**
+     * A flipped bit can extend an entry's length into the trailing zeros, which then look like a
+     * lost sector.
+     */
     private boolean isOneBitOff() {
         byte[] other = bytes.clone();
         int lengthEnd = Math.min(bytes.length, wholeBytes + LENGTH_BYTES_MAX);
@@ -96,7 +101,9 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
         return false;
     }
 
-    /** Where the entry that begins at a place ends, or NO_ENTRY if none that is whole does. */
+    /**
+     * The end of the entry that starts at the position, or NO_ENTRY if no valid entry starts there.
+     */
     private static int endOfEntry(byte[] bytes, int at) {
         var in = ByteBuffer.wrap(bytes, at, bytes.length - at);
         long length = varint(in);
@@ -109,7 +116,7 @@ record LogFile(byte[] bytes, int wholeBytes, int entries) {
         return (int) checksum.getValue() == in.getInt(end) ? end + CHECKSUM_BYTES : NO_ENTRY;
     }
 
-    /** -1 if there is none, or one that no entry has. */
+    /** Returns -1 if the varint is incomplete or too long for an entry's length. */
     private static long varint(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; shift < Integer.SIZE && in.hasRemaining(); shift += 7) {

@@ -8,48 +8,47 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A log of commands that all controllers agree on. A command is decided when it is applied, and not
- * before: only then is it known what stands in front of it.
+ * The replicated log of commands. A command is decided only when it is applied, because only then
+ * are the preceding commands known.
  */
 public interface MetadataLog extends AutoCloseable {
 
-    /** Adds a listener; before {@link #start} only, so that it misses nothing. */
+    /** Adds a listener. Call it before {@link #start}, so that the listener misses nothing. */
     void listen(Listener listener);
 
-    /** Recovers what is on disk and joins the quorum. */
+    /** Recovers the log from disk and joins the quorum. */
     void start() throws IOException;
 
-    /** The state after the last applied command; any thread may ask. */
+    /** The state after the last applied command. Thread-safe. */
     MetadataImage image();
 
-    /** Whether this controller leads and has applied all that was committed before it did. */
+    /** Whether this controller is the leader and has applied all entries of earlier terms. */
     boolean isLeader();
 
-    /** The id of the controller that leads, as far as this one knows, or -1. */
+    /** The id of the leader as known to this controller, or -1. */
     int leaderId();
 
-    /** How the log stands, for people; any thread may ask. */
+    /** The status of the quorum, for operators. Thread-safe. */
     QuorumStatus quorum();
 
     /**
-     * Logs a command and decides it. Never fails: a controller that does not lead refuses with
-     * {@code NOT_CONTROLLER}, and where the outcome cannot be known the refusal says so.
-     *
-     * @param principal who asked
+     * Logs and decides a command. The future never fails: a controller that is not the leader
+     * rejects with {@code NOT_CONTROLLER}, and an unknown outcome is also reported as a rejection.
+     * @param principal the requester
      */
     CompletableFuture<CommandReply> propose(ControllerCommand command, String principal);
 
     /**
-     * Changes who votes. Never fails, as {@link #propose} does not, and takes as long as a new
-     * voter needs to catch up.
-     *
-     * @param principal who asked
+     * Changes the voters. Like {@link #propose}, the future never fails. It completes only after a
+     * new voter has caught up.
+     * @param principal the requester
      */
     CompletableFuture<CommandReply> changeVoters(VoterChange change, String principal);
 
     /**
-     * Before it stops, and while others still reach it: a controller that leads makes another one
-     * lead, if one can, and waits for that within a bound. Never fails: the others elect one then.
+     * Transfers leadership if possible, and waits for a limited time. Call it before stopping,
+     * while the others can still reach this controller. Never fails: without a transfer, the others
+     * elect a leader.
      */
     void resign();
 
@@ -58,18 +57,21 @@ public interface MetadataLog extends AutoCloseable {
     void close() throws IOException;
 
     /**
-     * Told of entries and snapshots on the thread that applies the log, in its order, and of
-     * leadership on whichever thread learns of it; must return quickly.
+     * Receives entries and snapshots in log order, on the thread that applies the log. Leadership
+     * changes arrive on any thread. All methods must return quickly.
      */
     interface Listener {
 
-        /** A command was decided; called for every one, also when its events are empty. */
+        /** Called for every decided command, even if it produced no events. */
         void onApplied(MetadataEntry entry, MetadataImage before, MetadataImage after);
 
-        /** The state was replaced by a snapshot: at the start, or because others were far ahead. */
+        /**
+         * Called when a snapshot replaces the state: at startup, or when this controller is far
+         * behind.
+         */
         void onSnapshot(MetadataImage image);
 
-        /** This controller began or ceased to lead. */
+        /** Called when this controller gains or loses leadership. */
         void onLeadership(boolean isLeader);
     }
 }

@@ -25,16 +25,16 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other controllers what they have, over Ratis' own port, each question once. For one round of
- * questions: gRPC would ask one that was away less and less often. Ratis lets some of gRPC's
- * unchecked exceptions through; they mean no more than that there was no answer.
+ * Queries the state of other controllers over the Ratis port, without retries. Use one instance per
+ * round of queries, because gRPC backs off from a peer that was unavailable. Ratis propagates some
+ * of gRPC's unchecked exceptions, which only mean that there was no response.
  */
 final class PeerProbe implements AutoCloseable {
 
     private final RaftClient client;
 
     /**
-     * @param others those that will be asked
+     * @param others the controllers to query
      * @param keys as in {@link QuorumConfig}
      */
     PeerProbe(Collection<QuorumConfig.Peer> others, @Nullable QuorumKeys keys) {
@@ -52,19 +52,18 @@ final class PeerProbe implements AutoCloseable {
                 .setRetryPolicy(retryPolicy);
     }
 
-    /** What another controller has. */
+    /** The log state of another controller. */
     sealed interface Found {}
 
-    /** It did not answer, or was not ready to. */
+    /** It did not respond, or was not ready. */
     record Silent(String why) implements Found {}
 
-    /** It has no log, or one in which nothing was ever written. */
+    /** It has no log, or a log that was never written to. */
     record Empty() implements Found {}
 
     /**
-     * It has a log with something in it.
-     *
-     * @param isStable whether its members are not being changed
+     * It has a non-empty log.
+     * @param isStable whether no membership change is in progress
      */
     record Established(int id, boolean isLeader, boolean isStable, List<QuorumConfig.Peer> members)
             implements Found {
@@ -111,8 +110,8 @@ final class PeerProbe implements AutoCloseable {
     }
 
     /**
-     * @return the last entry that another controller has in its log or in a snapshot; empty when it
-     *     did not answer, or has no log open
+     * @return the last entry in another controller's log or snapshot; empty if it did not respond
+     * or has no open log
      */
     Optional<LogEnd> logEnd(int id) {
         try {
@@ -172,11 +171,10 @@ final class PeerProbe implements AutoCloseable {
     }
 
     /**
-     * Has that leader change the members, from exactly these to those. Returns once a majority of
-     * both has agreed; also when nothing is to be changed, which the leader answers only when what
-     * it has is agreed upon.
-     *
-     * @throws IOException when it was refused, or when it is not known whether it was done
+     * Requests a compare-and-set of the members from the leader. Returns once a majority of both
+     * the old and the new members has agreed. If nothing changes, the leader still responds only
+     * after its current configuration is committed.
+     * @throws IOException if the change was rejected or its outcome is unknown
      */
     static void changeMembers(
             QuorumConfig.Peer leader,

@@ -8,19 +8,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who takes part in the metadata log, and where this controller keeps it.
- *
- * @param nodeId this controller's id, which is one of the peers'
- * @param peers every controller, this one too; one peer makes a quorum of one that opens no port
- * @param directory where the log and its snapshots live
- * @param electionTimeoutMs how long followers wait for a leader before they elect another; unused
- *     by a quorum of one
- * @param snapshotEntries after how many commands a snapshot replaces the log before it
- * @param auditMs how often a leader asks the other voters what they really have; unused by a quorum
- *     of one
- * @param keys encrypt what controllers say among themselves; null for plain text
+ * The members of the metadata quorum and this controller's log settings.
+ * @param nodeId this controller's id, which must be among the peers
+ * @param peers all controllers, including this one; a single peer forms a quorum of one that opens
+ * no port
+ * @param directory the directory of the log and its snapshots
+ * @param electionTimeoutMs how long followers wait for a leader before they start an election;
+ * unused by a quorum of one
+ * @param snapshotEntries the number of commands after which a snapshot replaces the preceding log
+ * @param auditMs how often the leader queries the other voters' log ends; unused by a quorum of one
+ * @param keys the TLS keys for connections between controllers; null for plaintext
  * @param joinHost the address that it listens on even as the only peer, so that others can join;
- *     null if none can
+ * null if none can
  */
 public record QuorumConfig(
         int nodeId,
@@ -34,7 +33,7 @@ public record QuorumConfig(
 
     private static final int AUDIT_MS = 5_000;
 
-    /** Where a controller listens for the others. */
+    /** The address on which a controller listens for other controllers. */
     public record Peer(int id, String host, int port) {
 
         /**
@@ -128,7 +127,7 @@ public record QuorumConfig(
         this(nodeId, peers, directory, electionTimeoutMs, snapshotEntries, auditMs, keys, null);
     }
 
-    /** The same, encrypted by those; in plain text for null. */
+    /** A copy with the given TLS keys, or for plaintext if they are null. */
     public QuorumConfig encryptedBy(@Nullable QuorumKeys by) {
         return new QuorumConfig(
                 nodeId,
@@ -150,9 +149,7 @@ public record QuorumConfig(
                 nodeId, peers, directory, electionTimeoutMs, snapshotEntries, auditMs, keys, host);
     }
 
-    /**
-     * A controller that began alone is in the log without its address, which only the peers give.
-     */
+    /** Fills in the address of a controller that started alone, which the log does not contain. */
     List<Peer> withAddresses(List<Peer> members) {
         return members.size() != 1
                 ? members

@@ -22,20 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a controller whose directory is empty comes to vote, on a thread of its own. It may have
- * voted and acknowledged before it lost its disk, and Raft relies on every voter remembering that:
- * with its vote a controller could be elected that lacks what it had helped to acknowledge.
- *
- * <ul>
- *   <li>All others are empty too: a new quorum, which begins with all of them.
- *   <li>Another has a log: this controller has the leader take it out of the quorum, which the
- *       others must agree upon, and only then opens a log; the leader fills it, and takes the
- *       controller in again. Until then it neither votes nor counts.
- *   <li>Another has a log in which this controller is not a member: it waits until an operator adds
- *       it.
- *   <li>This controller is a newcomer, whose id the cluster has just assigned: it adds itself.
- *   <li>One cannot be asked, and the others know nothing: it waits.
- * </ul>
+ * Makes a controller with an empty directory a voter, on a separate thread. The controller may have
+ * voted and acknowledged entries before it lost its disk, and Raft requires every voter to remember
+ * both. Otherwise its vote could elect a leader that lacks committed entries. <ul> <li>If all
+ * others are empty too, they form a new quorum together. <li>If another has a log, this controller
+ * has the leader remove it from the quorum, and opens a log only after the removal is committed.
+ * The leader fills the log and adds the controller again. Until then it neither votes nor counts
+ * towards a majority. <li>If another has a log in which this controller is not a member, it waits
+ * until an operator adds it. <li>If this controller is a newcomer, whose id the cluster has just
+ * assigned, it adds itself. <li>If one is unreachable and the others are empty, it waits. </ul>
  */
 final class QuorumJoin implements AutoCloseable {
 
@@ -84,7 +79,7 @@ final class QuorumJoin implements AutoCloseable {
         }
     }
 
-    /** Takes one step, and tells whether it was the last one. */
+    /** Performs one step, and returns whether the join is complete. */
     private boolean isAdmitted() {
         try (var probe = new PeerProbe(others(), config.keys())) {
             return step(probe);
@@ -174,9 +169,9 @@ final class QuorumJoin implements AutoCloseable {
     }
 
     /**
-     * Opens a log, so that this controller can be added. Not on the word of one alone: a deposed
-     * leader may not know that it was a member before it lost its disk, but of every majority one
-     * does.
+     * Opens a log, so that this controller can be added, once a majority confirms that it is not a
+     * member. A deposed leader may not know that it was a member before it lost its disk, but every
+     * majority includes a controller that does.
      */
     private boolean waitAsGuest(Established leader, List<Established> all) throws IOException {
         boolean isKnown = all.stream().anyMatch(other -> other.hasMember(config.nodeId()));
@@ -234,7 +229,7 @@ final class QuorumJoin implements AutoCloseable {
         }
     }
 
-    /** Once for each reason, and not at each try. */
+    /** Logs each reason once, not on every attempt. */
     private void say(String what) {
         if (!what.equals(lastSaid)) {
             lastSaid = what;

@@ -3,12 +3,11 @@ package io.taffrail.controller.quorum;
 import java.util.List;
 
 /**
- * How the metadata log stands, as one controller sees it. Indexes name entries, from 1 on.
- *
- * @param leaderId the controller that leads, or -1 while there is none
- * @param term Raft's term, which rises with each election
- * @param appliedIndex the last entry that a majority has and that this controller has applied
- * @param voters every controller that votes
+ * The status of the metadata log as seen by one controller. Entry indexes start at 1.
+ * @param leaderId the leader's id, or -1 if there is none
+ * @param term the Raft term, which increases with each election
+ * @param appliedIndex the last committed entry that this controller has applied
+ * @param voters all voting controllers
  */
 public record QuorumStatus(int leaderId, long term, long appliedIndex, List<Voter> voters) {
 
@@ -19,12 +18,12 @@ public record QuorumStatus(int leaderId, long term, long appliedIndex, List<Vote
     }
 
     /**
-     * @param host where it listens for the other controllers
-     * @param port its port there; 0 for a controller that is alone and opens none
-     * @param lastIndex the last entry that it is known to have, or {@link #UNKNOWN}: the leader
-     *     knows of all that follow it, the others of themselves
-     * @param silentMs since when the leader has not heard from it; 0 for the one that tells, {@link
-     *     #UNKNOWN} for whom it does not know
+     * @param host the host on which it listens for other controllers
+     * @param port its port; 0 for a single controller that opens none
+     * @param lastIndex the last entry that it is known to have, or {@link #UNKNOWN}; the leader
+     * knows this for all its followers, other controllers only for themselves
+     * @param silentMs the time since the leader last had contact with it; 0 for the reporting
+     * controller, or {@link #UNKNOWN}
      */
     public record Voter(int id, String host, int port, long lastIndex, long silentMs) {}
 }

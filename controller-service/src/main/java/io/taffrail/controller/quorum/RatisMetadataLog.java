@@ -8,7 +8,7 @@ import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.StampedCommand;
 import io.taffrail.controller.decide.FeatureRules;
 import io.taffrail.kernel.disk.DiskReserve;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.QuorumKeys;
@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metadata log on Apache Ratis. Commands are synced to a majority's disks before they are
- * decided; a reply therefore means that the outcome survives.
+ * The metadata log on Apache Ratis. A command is synced on a majority before it is decided, so a
+ * reply means that the outcome is durable.
  */
 public final class RatisMetadataLog implements MetadataLog {
 
@@ -75,9 +75,9 @@ public final class RatisMetadataLog implements MetadataLog {
     private long resumedIndex = -1;
 
     /**
-     * @param seed the start of the seeds that this controller stamps commands with
-     * @param onBroken what to do when the log cannot be applied, or cannot be written while others
-     *     can write theirs: stop the node
+     * @param seed initializes the generator of the seeds that this controller stamps commands with
+     * @param onBroken stops the node; called if the log cannot be applied, or cannot be written and
+     * there are other controllers
      */
     public RatisMetadataLog(
             QuorumConfig config, Clock clock, long seed, Consumer<Throwable> onBroken) {
@@ -223,9 +223,9 @@ public final class RatisMetadataLog implements MetadataLog {
     }
 
     /**
-     * Ratis never tries again, and a leader would go on to tell the others that it leads: they must
-     * be free to elect one that can write. The only controller has no other to leave it to, and may
-     * be in one process with a broker that still serves.
+     * Ratis never retries the write, and a leader would keep sending heartbeats, so the node stops
+     * to let the others elect a leader that can write. A single controller keeps running: it has no
+     * successor, and may share its process with a broker that is still serving.
      */
     private void onLogFailed(Throwable failure) {
         if (diskWatch != null && diskWatch.handles(failure)) {
@@ -242,7 +242,7 @@ public final class RatisMetadataLog implements MetadataLog {
         }
     }
 
-    /** What is left of a damaged log must not vote: it is a lost disk to the others. */
+    /** Rejoins as after a disk loss, because a controller must not vote with a damaged log. */
     private void joinAgain(JoinMarker marker, DamagedFiles damage) throws IOException {
         RaftServer raft = server;
         if (raft != null) {
@@ -305,7 +305,7 @@ public final class RatisMetadataLog implements MetadataLog {
         if (bytes.length > RatisProperties.COMMAND_BYTES_MAX) {
             return CompletableFuture.completedFuture(
                     Refused.because(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "the request needs %d bytes in the metadata log, but the limit is %d: split it",
                             bytes.length,
                             RatisProperties.COMMAND_BYTES_MAX));
@@ -323,7 +323,7 @@ public final class RatisMetadataLog implements MetadataLog {
             pending.decrementAndGet();
             return CompletableFuture.completedFuture(
                     Refused.because(
-                            Rejection.THROTTLING_QUOTA_EXCEEDED,
+                            ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                             "%d changes are already waiting for the metadata log: retry later",
                             RatisProperties.PENDING_MAX));
         }
@@ -348,7 +348,7 @@ public final class RatisMetadataLog implements MetadataLog {
         if (config.isAlone()) {
             return CompletableFuture.completedFuture(
                     Refused.because(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "controller %d runs alone and has no port for other controllers: list it with the others in"
                                     + " its taffrail.controller.peers, and restart it",
                             config.nodeId()));
@@ -443,7 +443,7 @@ public final class RatisMetadataLog implements MetadataLog {
         int leader = leaderId;
         boolean isKnown = leader >= 0 && leader != config.nodeId();
         return Refused.because(
-                Rejection.NOT_CONTROLLER,
+                ErrorCode.NOT_CONTROLLER,
                 "controller %d is not the active controller: %s",
                 config.nodeId(),
                 isKnown
@@ -462,7 +462,7 @@ public final class RatisMetadataLog implements MetadataLog {
 
     private static CommandReply unknownOutcome(@Nullable Throwable cause) {
         return Refused.because(
-                Rejection.REQUEST_TIMED_OUT,
+                ErrorCode.REQUEST_TIMED_OUT,
                 "the metadata log did not respond (%s): the change may or may not have been applied, so"
                         + " check before you retry",
                 cause == null ? "no reason given" : String.valueOf(cause.getMessage()));

@@ -10,7 +10,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/** Our controllers in Ratis' words, and back. */
+/** Converts between controller ids and addresses and their Ratis types. */
 final class RatisNames {
 
     static final RaftGroupId GROUP =

@@ -40,11 +40,11 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies Ratis' log to the state. Ratis calls all of this from its one updating thread, except for
- * the notices of leadership.
+ * Applies the Ratis log to the state. Ratis calls all methods from its single updater thread,
+ * except for the leadership notifications.
  *
- * <p>A snapshot is written beside its final name, synced, and renamed; a crash before the rename
- * leaves the snapshot before and the log from it on, which lead to the same state.
+ * <p>A snapshot is written to a temporary file, synced and renamed. A crash before the rename
+ * leaves the previous snapshot and the log after it, which produce the same state.
  */
 final class RatisStateMachine extends BaseStateMachine {
 
@@ -59,10 +59,10 @@ final class RatisStateMachine extends BaseStateMachine {
 
     /**
      * @param resumedIndex the state already includes the entries up to this one, and must not go
-     *     back; -1 at startup
-     * @param onBroken told when a command could not be applied: the node must stop, because its
-     *     state is no longer what the log says
-     * @param onLogFailed told when the log could not be written; it takes nothing from then on
+     * back; -1 at startup
+     * @param onBroken called if a command could not be applied; the node must stop, because its
+     * state no longer matches the log
+     * @param onLogFailed called if the log could not be written; it accepts no entries afterwards
      */
     RatisStateMachine(
             AppliedState state,
@@ -81,7 +81,7 @@ final class RatisStateMachine extends BaseStateMachine {
         this.onLogFailed = onLogFailed;
     }
 
-    /** A reply to a caller in this process, so it needs no bytes. */
+    /** A reply to a caller in this process, which needs no serialization. */
     record ReplyMessage(CommandReply reply) implements Message {
         @Override
         public ByteString getContent() {
@@ -193,7 +193,8 @@ final class RatisStateMachine extends BaseStateMachine {
         }
         Path path = snapshot.getFile().getPath();
         MD5Hash saved = snapshot.getFile().getFileDigest();
-        // Ratis' verifySavedMD5 compares what it is given with the same file that this came from.
+        // Ratis' verifySavedMD5 would only compare the saved digest with the file that it was read
+        // from.
         if (saved != null && !saved.equals(MD5FileUtil.computeMd5ForFile(path.toFile()))) {
             throw new CorruptedFileException(
                     path.toFile(), "its MD5 does not match the stored checksum");

@@ -13,7 +13,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
-/** What Ratis tells of its log, in our words. */
+/** Converts the state that Ratis reports to a quorum status. */
 final class RatisStatus {
 
     private RatisStatus() {}
@@ -50,7 +50,7 @@ final class RatisStatus {
         }
     }
 
-    /** Who votes as the log says, which may no longer be who voted when the quorum began. */
+    /** The voters according to the log, which may differ from the initial peers. */
     private static List<QuorumConfig.Peer> members(
             QuorumConfig config, RaftServer.Division division) {
         return config.isAlone()
@@ -98,8 +98,8 @@ final class RatisStatus {
         List<ServerRpcProto> followers =
                 info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
         long[] matched = info.getFollowerMatchIndices();
-        // Both list the leader's log appenders in their order, unless it just began or ceased to
-        // lead between the two questions.
+        // Both list the leader's log appenders in the same order, unless leadership changed between
+        // the two calls.
         boolean isOfOneMoment = matched != null && matched.length == followers.size();
         for (int i = 0; isOfOneMoment && i < matched.length; i++) {
             String id = followers.get(i).getId().getId().toStringUtf8();

@@ -3,7 +3,7 @@ package io.taffrail.controller.quorum;
 import io.taffrail.controller.command.CommandReply;
 import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +22,8 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes who votes, as the leader (KIP-853). Separate from the log, because it goes into the log
- * beside the commands, by Raft's own rules: the old and the new majority must both agree.
+ * Changes the voters on the leader (KIP-853). A voter change is not a command but a Raft
+ * configuration entry, which both the old and the new majority must accept.
  */
 final class RatisVoters {
 
@@ -56,7 +56,7 @@ final class RatisVoters {
         if (change instanceof VoterChange.Add) {
             return submit(change, config.withAddresses(present));
         }
-        // It waits for other controllers, so it has a thread of its own.
+        // A removal blocks on other controllers, so it runs on its own thread.
         return CompletableFuture.supplyAsync(
                 () -> remove(change, present),
                 task -> Thread.ofPlatform().daemon().name("voter-removal").start(task));
@@ -64,7 +64,7 @@ final class RatisVoters {
 
     /**
      * Ratis uses the new members as soon as the change is in the log. Without a majority of them it
-     * can neither commit the change nor take it back, and no leader is elected again.
+     * can neither commit nor revert the change, and can never elect a leader again.
      */
     private CommandReply remove(VoterChange change, List<QuorumConfig.Peer> present) {
         List<QuorumConfig.Peer> remaining = changed(change, present);
@@ -82,7 +82,7 @@ final class RatisVoters {
         }
         if (live.size() < needed) {
             return Refused.because(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "controller %d cannot be removed: of the remaining voters %s only %s respond, and a majority is %d. Start the others or remove them first",
                     change.id(),
                     remaining.stream().map(QuorumConfig.Peer::id).toList(),
@@ -109,20 +109,20 @@ final class RatisVoters {
         return switch (change) {
             case VoterChange.Add add when ids.contains(add.id()) ->
                     refused(
-                            Rejection.DUPLICATE_VOTER,
+                            ErrorCode.DUPLICATE_VOTER,
                             "controller %d is already one of the voters %s",
                             add.id(),
                             ids);
             case VoterChange.Add _ -> Optional.empty();
             case VoterChange.Remove remove when !ids.contains(remove.id()) ->
                     refused(
-                            Rejection.VOTER_NOT_FOUND,
+                            ErrorCode.VOTER_NOT_FOUND,
                             "controller %d is not one of the voters %s",
                             remove.id(),
                             ids);
             case VoterChange.Remove remove when ids.size() == 1 ->
                     refused(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "controller %d is the last voter: add another first",
                             remove.id());
             case VoterChange.Remove _ -> Optional.empty();
@@ -159,12 +159,12 @@ final class RatisVoters {
             case LeaderSteppingDownException _ -> lost();
             case ReconfigurationInProgressException _ ->
                     Refused.because(
-                            Rejection.REQUEST_TIMED_OUT,
+                            ErrorCode.REQUEST_TIMED_OUT,
                             "another voter change is in progress: wait for it to complete, and check the voters before"
                                     + " you retry");
             case ReconfigurationTimeoutException _ ->
                     Refused.because(
-                            Rejection.REQUEST_TIMED_OUT,
+                            ErrorCode.REQUEST_TIMED_OUT,
                             "controller %d did not catch up, so the voters are unchanged: start it with that id and"
                                     + " an empty directory at the address that you specified",
                             change.id());
@@ -174,19 +174,19 @@ final class RatisVoters {
 
     private static CommandReply lost() {
         return Refused.because(
-                Rejection.NOT_CONTROLLER,
+                ErrorCode.NOT_CONTROLLER,
                 "this is no longer the active controller: send the request to the active controller");
     }
 
     private static Refused unknownOutcome(VoterChange change, @Nullable Throwable cause) {
         return Refused.because(
-                Rejection.REQUEST_TIMED_OUT,
+                ErrorCode.REQUEST_TIMED_OUT,
                 "the quorum did not respond about controller %d (%s): check the voters before you retry",
                 change.id(),
                 cause == null ? "no reason given" : String.valueOf(cause.getMessage()));
     }
 
-    private static Optional<Refused> refused(Rejection reason, String message, Object... values) {
+    private static Optional<Refused> refused(ErrorCode reason, String message, Object... values) {
         return Optional.of(Refused.because(reason, message, values));
     }
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks other controllers for their voters, which may have changed while this one was down. */
+/** Queries other controllers for their voters, which may have changed while this one was down. */
 public final class ReportedVoters {
 
     private ReportedVoters() {}

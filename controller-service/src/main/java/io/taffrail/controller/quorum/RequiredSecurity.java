@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code security}, which lists the protections that the cluster has run with. It is
- * beside the log rather than in it, so that a controller can check it before it opens a port.
+ * stored next to the log rather than in it, so that a controller can check it before it opens a
+ * port.
  */
 public final class RequiredSecurity implements MetadataLog.Listener {
 

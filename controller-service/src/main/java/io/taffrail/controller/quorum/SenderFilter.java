@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Raft messages from Ratis unless they are for this controller and their sender is admitted.
+ * Rejects Raft messages unless they are addressed to this controller and their sender is admitted.
  * Ratis does not check the recipient, so one process would count as every voter that has its
  * address. A connection belongs to one process, so its sender is checked once.
  */

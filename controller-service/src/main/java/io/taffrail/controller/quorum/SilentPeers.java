@@ -22,7 +22,7 @@ final class SilentPeers implements AutoCloseable {
 
     private static final long CHECK_MS = 5_000;
 
-    /** Above the 5 s for which Ratis sends nothing to a follower that lacks entries. */
+    /** Longer than the 5 s for which Ratis sends nothing to a follower that lacks entries. */
     private static final long SILENCE_MS_MAX = 8_000;
 
     private final RaftServer server;

@@ -22,9 +22,8 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
 /**
- * The network of a quorum of one: there is none. It saves the embedded controller a port, the
- * start-up of gRPC, and its memory. Ratis makes an instance by the name of the class, hence the
- * public constructor.
+ * A no-op RPC layer for a quorum of one. It saves the embedded controller a port, and gRPC's
+ * startup time and memory. The constructor is public because Ratis instantiates the class by name.
  */
 public final class SoloRpc implements RpcType {
 

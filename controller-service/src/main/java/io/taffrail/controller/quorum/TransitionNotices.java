@@ -17,12 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the other controllers, over TLS, that this one is in a security transition. Ratis uses
+ * Notifies the other controllers, over TLS, that this one is in a security transition. Ratis uses
  * either TLS or plaintext for all its peers, and those that require TLS would reject its plaintext.
  */
 final class TransitionNotices implements AutoCloseable {
 
-    /** The whole notice. HTTP/2 begins with another letter. */
+    /** The whole notice. HTTP/2 begins with a different letter. */
     static final byte NOTICE = 'T';
 
     private static final Logger LOG = LoggerFactory.getLogger(TransitionNotices.class);

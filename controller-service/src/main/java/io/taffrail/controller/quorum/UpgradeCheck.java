@@ -3,7 +3,7 @@ package io.taffrail.controller.quorum;
 import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.io.IOException;
 import java.util.List;
@@ -35,7 +35,7 @@ final class UpgradeCheck {
                                 .findFirst()
                                 .map(voter ->
                                         Refused.because(
-                                                Rejection.INVALID_UPDATE_VERSION,
+                                                ErrorCode.INVALID_UPDATE_VERSION,
                                                 "controller %d is down or does not support %s %d: start it with the new version, or remove it",
                                                 voter.id(),
                                                 RulesLevels.FEATURE,

@@ -15,16 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader's look at what the other voters really have, every few seconds, on a thread of its own.
- * As long as it leads, Ratis never sends again what it counts as stored there, and a voter that
- * lacks it goes on answering so: it was given an older copy of its folder, or the leader counts
- * wrongly. The next leader counts from nothing and fills it, so this one hands over.
+ * Compares the other voters' log ends with the leader's match indexes every few seconds, on a
+ * separate thread. A Ratis leader never resends entries that it counts as replicated, so a voter
+ * that lacks them never catches up. This happens if the voter's directory was replaced with an
+ * older copy, or the match index is wrong. The leader then transfers leadership, because its
+ * successor starts with new match indexes and sends the missing entries.
  */
 final class VoterAudit implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterAudit.class);
 
-    /** A voter that lacks something is sent nothing for up to 5 s, and so has nothing to answer. */
+    /**
+     * Ratis sends nothing for up to 5 s to a voter that lacks entries, so the voter has nothing to
+     * respond to.
+     */
     private static final long ANSWERED_LATELY_MS = 10_000;
 
     private final QuorumConfig config;
@@ -157,7 +161,7 @@ final class VoterAudit implements AutoCloseable {
         }
     }
 
-    /** Does not wait for an answer that is under way. */
+    /** Does not wait for a pending response. */
     @Override
     public void close() {
         closed.countDown();

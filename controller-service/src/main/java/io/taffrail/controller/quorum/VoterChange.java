@@ -1,14 +1,14 @@
 package io.taffrail.controller.quorum;
 
-/** Another set of controllers that vote; one comes or goes at a time. */
+/** A change of the voters, which adds or removes one controller. */
 public sealed interface VoterChange {
 
     int id();
 
     /**
-     * The controller must run already, and wait to be added. It votes once it has everything.
-     *
-     * @param peer where it listens for the other controllers
+     * Adds a controller, which must be running and waiting to be added. It votes once it has caught
+     * up.
+     * @param peer the address on which it listens for other controllers
      */
     record Add(QuorumConfig.Peer peer) implements VoterChange {
         @Override
@@ -17,6 +17,6 @@ public sealed interface VoterChange {
         }
     }
 
-    /** The controller votes no more; it may be the one that leads, which then leads no more. */
+    /** Removes a controller. If it is the leader, it gives up leadership. */
     record Remove(int id) implements VoterChange {}
 }

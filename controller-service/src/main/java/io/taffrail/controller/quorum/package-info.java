@@ -1,6 +1,7 @@
 /**
- * The metadata log: commands in, an order that survives, and one image out. The thread that applies
- * the log owns the image; everyone else reads the published one. Ratis is imported here alone.
+ * The metadata log, which orders commands durably and applies them to an image. The thread that
+ * applies the log owns the image, and all other threads read the published one. Only this package
+ * imports Ratis.
  */
 @NullMarked
 package io.taffrail.controller.quorum;

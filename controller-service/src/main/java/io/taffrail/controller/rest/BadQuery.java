@@ -1,6 +1,6 @@
 package io.taffrail.controller.rest;
 
-/** A parameter of a request that cannot be used; the message says which, and what would do. */
+/** An invalid request parameter. The message names the parameter and its valid values. */
 final class BadQuery extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How the metadata became what it is: who did what, when, before and after. */
+/** The metadata history: who changed what and when, with the state before and after. */
 @RestController
 @RequestMapping("/controller/v1/events")
 public class EventController {
@@ -25,11 +25,10 @@ public class EventController {
     }
 
     /**
-     * A line of the history.
-     *
-     * @param id rises with time
-     * @param before null when there was nothing before
-     * @param after null when there is nothing left
+     * A history event.
+     * @param id increases over time
+     * @param before null if the resource did not exist before
+     * @param after null if the resource no longer exists
      */
     public record Event(
             long id,
@@ -47,11 +46,11 @@ public class EventController {
 
     /**
      * @param kind such as LEADER_CHANGED
-     * @param resource the whole name of what it concerns, such as orders or orders-0
+     * @param resource the full name of the affected resource, such as orders or orders-0
      * @param topic the topic's name, for events of the topic and of its partitions
-     * @param broker the id of the node that it concerns
-     * @param since the earliest time, included
-     * @param until the latest time, excluded
+     * @param broker the id of the affected node
+     * @param since the earliest time, inclusive
+     * @param until the latest time, exclusive
      */
     @GetMapping
     PageOf<Event> events(

@@ -5,7 +5,7 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.domain.Specification;
 
-/** Conditions on rows, each left out when its parameter was not given. */
+/** Row predicates. Each matches all rows if its parameter is absent. */
 final class Filters {
 
     private Filters() {}
@@ -40,7 +40,7 @@ final class Filters {
                 : (row, query, criteria) -> criteria.lessThan(row.get(property), bound);
     }
 
-    /** Milliseconds since the epoch, or ISO 8601; null stays null. */
+    /** Parses epoch milliseconds or ISO 8601. Returns null for null. */
     static @Nullable Long timeMs(String parameter, @Nullable String text) {
         if (text == null) {
             return null;

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What the metadata is: topics, partitions, brokers and gateways, and settings. */
+/** Lists the current topics, partitions, brokers, gateways and settings. */
 @RestController
 @RequestMapping("/controller/v1")
 public class MetadataController {
@@ -71,7 +71,7 @@ public class MetadataController {
             List<String> endpoints,
             long appliedIndex) {}
 
-    /** A setting in a list; only what was set is listed, and not the defaults. */
+    /** A setting in a list. Only explicit values are listed, not defaults. */
     public record Config(
             String resourceType,
             String resourceName,
@@ -80,7 +80,7 @@ public class MetadataController {
             long appliedIndex) {}
 
     /**
-     * @param name the beginning of the name
+     * @param name a prefix of the name
      */
     @GetMapping("/topics")
     PageOf<Topic> topics(
@@ -115,7 +115,7 @@ public class MetadataController {
     }
 
     /**
-     * @param topic the beginning of the topic's name
+     * @param topic a prefix of the topic's name
      * @param broker the leader's id
      */
     @GetMapping("/partitions")
@@ -182,7 +182,7 @@ public class MetadataController {
 
     /**
      * @param resource the topic's name, or the broker's id
-     * @param name the beginning of the setting's name
+     * @param name a prefix of the setting's name
      */
     @GetMapping("/configs")
     PageOf<Config> configs(

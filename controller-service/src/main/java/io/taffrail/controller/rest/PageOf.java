@@ -6,10 +6,9 @@ import org.springframework.data.domain.Page;
 
 /**
  * One page of a list.
- *
- * @param page from 0
- * @param size the most items that a page has
- * @param total how many items there are on all pages
+ * @param page zero-based
+ * @param size the maximum number of items per page
+ * @param total the number of items on all pages
  */
 public record PageOf<T>(List<T> items, int page, int size, long total) {
 

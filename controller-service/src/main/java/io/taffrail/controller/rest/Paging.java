@@ -6,20 +6,21 @@ import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
 
-/** Reads {@code page}, {@code size} and {@code sort} within their bounds. */
+/** Parses and validates {@code page}, {@code size} and {@code sort}. */
 final class Paging {
 
     static final int SIZE_MAX = 1_000;
     static final String SIZE_DEFAULT = "100";
 
-    // A later page than this reads more rows than people look at; a filter finds them sooner.
+    // Limits the cost of deep paging. A filter finds such rows faster.
     private static final long ROWS_SKIPPED_MAX = 10_000_000;
 
     private Paging() {}
 
     /**
-     * @param sort a name, or a name with {@code ,asc} or {@code ,desc}; null for the default
-     * @param sortable the names that can be sorted by, and the properties they stand for
+     * @param sort a name, optionally followed by {@code ,asc} or {@code ,desc}; null for the
+     * default
+     * @param sortable maps the valid sort names to entity properties
      * @param tieBreaker a unique property, so that pages neither repeat nor skip a row
      */
     static Pageable of(

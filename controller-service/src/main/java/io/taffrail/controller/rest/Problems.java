@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 
-/** Errors of this view as problem+json (RFC 9457). */
+/** Maps the errors of this API to problem+json (RFC 9457). */
 @RestControllerAdvice(basePackageClasses = Problems.class)
 public class Problems {
 
@@ -32,8 +32,8 @@ public class Problems {
     }
 
     /**
-     * Such as on a full disk or while its server is down; the controller's work does not need its
-     * database.
+     * For example on a full disk, or while the database server is down. The controller keeps
+     * working without its database.
      */
     @ExceptionHandler({DataAccessException.class, TransactionException.class})
     ProblemDetail onDatabase(NestedRuntimeException failure) {

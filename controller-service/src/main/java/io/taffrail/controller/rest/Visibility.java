@@ -10,9 +10,7 @@ import org.springframework.data.jpa.domain.Specification;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/**
- * Leaves out the rows about resources that the caller of this thread's request may not describe.
- */
+/** Filters out the rows of resources that the current request's caller may not describe. */
 final class Visibility {
 
     private Visibility() {}
@@ -60,7 +58,7 @@ final class Visibility {
                 visible.isEmpty() ? criteria.disjunction() : row.get(property).in(visible);
     }
 
-    /** Set by the guard of the port. Null when the caller is not restricted. */
+    /** Set by the HTTP port's access filter. Null if the caller is unrestricted. */
     private static @Nullable Access access() {
         Object found =
                 RequestContextHolder.currentRequestAttributes()

@@ -1,6 +1,6 @@
 /**
- * The read-only HTTP view of the projection, for dashboards and people. Every list is paged, and
- * every page is bounded.
+ * The read-only HTTP API of the projection, for dashboards and operators. Every list is paged, and
+ * every page has a size limit.
  */
 @NullMarked
 package io.taffrail.controller.rest;

@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Users, ACLs and quotas over the wire, as brokers and gateways send them on. */
+/** Users, ACLs and quotas over the wire, as brokers and gateways forward them. */
 class AccessApiTest {
 
     @RegisterExtension
@@ -40,7 +40,7 @@ class AccessApiTest {
                             "User:ANONYMOUS"));
 
     @Test
-    void eachAclOfARequestIsAnsweredByItself() throws Exception {
+    void eachAclOfARequestGetsItsOwnResult() throws Exception {
         try (var node = TestNode.broker(0, controller.port())) {
             CreateAclsResponseData made =
                     node.ask(
@@ -90,7 +90,7 @@ class AccessApiTest {
     }
 
     @Test
-    void aPasswordArrivesWithoutTheWordItself() throws Exception {
+    void aCredentialArrivesWithoutThePassword() throws Exception {
         try (var node = TestNode.broker(0, controller.port())) {
             var alice =
                     new ScramCredentialUpsertion()
@@ -119,7 +119,7 @@ class AccessApiTest {
     }
 
     @Test
-    void whoCreatesPartitionsFasterThanTheQuotaIsToldWhenToComeBack() throws Exception {
+    void creatingPartitionsFasterThanTheQuotaReturnsAThrottleTime() throws Exception {
         try (var node = TestNode.broker(0, controller.port())) {
             limitMutations(node, 1);
 

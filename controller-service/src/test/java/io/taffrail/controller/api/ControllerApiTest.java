@@ -33,14 +33,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The controller as other nodes see it: over a connection. */
+/** The controller as other nodes see it over a connection. */
 class ControllerApiTest {
 
     @RegisterExtension
     private final LoneController controller = new LoneController(Map.of("num.partitions", "4"));
 
     @Test
-    void aNodeFollowsWhatIsDecided() throws Exception {
+    void aNodeFollowsTheMetadataLog() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             one.createTopic("orders", 2, 1);
 
@@ -53,7 +53,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void aNodeThatMayGoKnowsWhoLeadsInItsPlace() throws Exception {
+    void aNodeThatMayShutDownKnowsItsSuccessors() throws Exception {
         try (var one = TestNode.broker(0, controller.port());
                 var two = TestNode.broker(1, controller.port())) {
             one.createTopic("orders", 200, 2);
@@ -67,7 +67,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void aControllerThatStopsFencesNobodyWhoseConnectionItCloses() throws Exception {
+    void aStoppingControllerDoesNotFenceTheNodesThatItDisconnects() throws Exception {
         try (var one = TestNode.broker(0, controller.port());
                 var two = TestNode.broker(1, controller.port())) {
             controller.stop();
@@ -77,7 +77,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void aTopicWithoutNumbersGetsTheDefaultsAndTheAnswerTellsThem() throws Exception {
+    void aTopicWithoutCountsGetsTheDefaultsAndTheResponseReportsThem() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var topic = one.createTopic("orders", -1, -1).topics().find("orders");
 
@@ -94,7 +94,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void theTopicOfCommittedOffsetsHasDefaultsOfItsOwn() throws Exception {
+    void theOffsetsTopicHasItsOwnDefaults() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var tooFew = one.createTopic("__consumer_offsets", -1, -1).topics();
             assertThat(Errors.forCode(tooFew.find("__consumer_offsets").errorCode()))
@@ -118,7 +118,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void eachTopicOfABatchIsDecidedByItself() throws Exception {
+    void eachTopicOfABatchIsDecidedIndependently() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             one.createTopic("there", 1, 1);
             var request = new CreateTopicsRequestData().setTimeoutMs(10_000);
@@ -146,7 +146,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void whatIsOnlyValidatedIsNotDone() throws Exception {
+    void aValidateOnlyRequestChangesNothing() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var request = new CreateTopicsRequestData().setTimeoutMs(10_000).setValidateOnly(true);
             request.topics()
@@ -165,7 +165,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void topicsGrowChangeTheirSettingsAndGo() throws Exception {
+    void topicsAreGrownAlteredAndDeleted() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             one.createTopic("orders", 1, 1);
             var grow = new CreatePartitionsRequestData().setTimeoutMs(10_000);
@@ -222,7 +222,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void aLeaderWhoseConnectionEndsIsReplacedAtOnce() throws Exception {
+    void aLeaderWhoseConnectionClosesIsReplacedImmediately() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             try (var two = TestNode.broker(1, controller.port())) {
                 two.createTopic("orders", 4, 2);
@@ -242,7 +242,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void aNodeLeavesInOrder() throws Exception {
+    void aNodeCompletesAControlledShutdown() throws Exception {
         try (var one = TestNode.broker(0, controller.port());
                 var two = TestNode.broker(1, controller.port())) {
             one.createTopic("orders", 4, 2);
@@ -333,7 +333,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void heartbeatsOfAnotherRegistrationAreRefused() throws Exception {
+    void heartbeatsOfAnotherRegistrationAreRejected() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var stale =
                     new BrokerHeartbeatRequestData()
@@ -348,7 +348,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void aNodeThatIsForgottenIsToldToRegisterAgain() throws Exception {
+    void anUnregisteredNodeIsToldToRegisterAgain() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             long before = one.link.nodeEpoch();
             assertThat(
@@ -367,7 +367,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void whoeverFollowsWaitsUntilThereIsSomethingOrTheTimeIsUp() throws Exception {
+    void aFollowerWaitsForANewEntryOrTheTimeout() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             long last = one.link.image().appliedIndex();
 
@@ -387,7 +387,7 @@ class ControllerApiTest {
     }
 
     @Test
-    void gatewaysRegisterLikeBrokersAndCount() throws Exception {
+    void gatewaysRegisterLikeBrokersAndAreCounted() throws Exception {
         try (var gateway = new TestNode(1_000, new UUID(9, 9), controller.port())) {
             gateway.link.discover();
             gateway.link.register(List.of());

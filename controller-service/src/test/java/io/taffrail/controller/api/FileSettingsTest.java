@@ -26,7 +26,7 @@ class FileSettingsTest {
             new LoneController(Map.of("min.insync.replicas", "2"), SESSION_MS);
 
     @Test
-    void theControllerThatLeadsWritesThemDown() {
+    void theActiveControllerRecordsThem() {
         await().until(() -> !controller.image().configs(ConfigResource.CONTROLLERS).isEmpty());
         assertThat(
                         EffectiveConfigs.ofCluster(controller.image())
@@ -36,7 +36,7 @@ class FileSettingsTest {
     }
 
     @Test
-    void aTopicWithoutAWordAboutReplicasGetsAsManyAsMustAcknowledge() throws Exception {
+    void theDefaultReplicationFactorIsAtLeastTheMinimumIsr() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var request = new CreateTopicsRequestData();
             request.topics()
@@ -57,7 +57,7 @@ class FileSettingsTest {
     }
 
     @Test
-    void aTopicThatIsOnlyRehearsedAnswersTheSettingsThatItWouldHave() throws Exception {
+    void aValidatedTopicReportsTheSettingsThatItWouldHave() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var topic =
                     new CreatableTopic()

@@ -11,20 +11,23 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a node does when the controller that it is tied to hangs, and another one leads. */
+/** A node's behaviour when its controller hangs and another one is active. */
 class HangingControllerTest {
 
     private static final int NODE = 0;
     private static final long HEARTBEAT_MS = 700;
 
-    /** Longer than a node may take to find the other way, shorter than it took to give one up. */
+    /**
+     * Longer than a node may take to find the other controller, and shorter than a slow failover
+     * would take.
+     */
     private static final long SESSION_MS = 5_000;
 
     @RegisterExtension
     private final LoneController controller = new LoneController(Map.of(), SESSION_MS);
 
     @Test
-    void itIsFoundElsewhereBeforeTheNodeIsTakenForDead() throws Exception {
+    void theNodeFindsAnotherControllerBeforeItIsFenced() throws Exception {
         try (var hanging = new HeldRelay(controller.port());
                 var other = new HeldRelay(controller.port());
                 var node =

@@ -11,9 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Stands before a server and hands on what each side says, until it holds everything back: then the
- * connections stay open, new ones are taken, and nobody hears anything, as from a process that
- * hangs.
+ * A proxy in front of a server that can be made to hang. Its connections then stay open and new
+ * ones are accepted, but no data is forwarded.
  */
 final class HeldRelay implements AutoCloseable {
 
@@ -51,7 +50,7 @@ final class HeldRelay implements AutoCloseable {
                 Thread.ofVirtual().start(() -> copy(server, client));
             }
         } catch (IOException closed) {
-            // The end of the test.
+            // The test has ended.
         }
     }
 
@@ -66,7 +65,7 @@ final class HeldRelay implements AutoCloseable {
                 }
             }
         } catch (IOException closed) {
-            // One side has ended; the other is closed with the relay.
+            // One side has closed. The other is closed with the relay.
         }
     }
 

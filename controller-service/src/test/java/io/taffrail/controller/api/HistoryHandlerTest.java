@@ -48,7 +48,7 @@ class HistoryHandlerTest {
     }
 
     @Test
-    void theQuestionAndItsLinesArriveAsTheyWere() throws Exception {
+    void theQueryAndItsLinesRoundTrip() throws Exception {
         var asked = new AtomicReference<HistoryQuery>();
         var query = new HistoryQuery(Long.MAX_VALUE, -1, 7, "LEADER_CHANGED", null, 5, 9);
         HistoryResponse answer =
@@ -64,7 +64,7 @@ class HistoryHandlerTest {
     }
 
     @Test
-    void aDatabaseThatFailsIsAnAnswer() throws Exception {
+    void aDatabaseFailureIsAnErrorResponse() throws Exception {
         HistoryResponse answer =
                 ask(
                         HistoryQuery.newest(1),
@@ -76,7 +76,7 @@ class HistoryHandlerTest {
     }
 
     @Test
-    void moreLinesThanTheBoundAreRefused() throws Exception {
+    void moreLinesThanTheLimitAreRejected() throws Exception {
         HistoryResponse answer = ask(HistoryQuery.newest(1_001), _ -> List.of());
         assertThat(answer.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(answer.errorMessage())

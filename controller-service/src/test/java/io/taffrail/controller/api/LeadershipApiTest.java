@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Who leads and where replicas are, as people change it over a connection. */
+/** Leader elections and reassignments that clients request over a connection. */
 class LeadershipApiTest {
 
     @RegisterExtension
@@ -34,7 +34,7 @@ class LeadershipApiTest {
             new LoneController(Map.of("leader.imbalance.check.interval.seconds", "1"));
 
     @Test
-    void whereNobodyLeadsAnUncleanElectionTakesWhoeverIsThere() throws Exception {
+    void withoutALeaderAnUncleanElectionTakesAnyActiveReplica() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             try (var two = TestNode.broker(1, controller.port())) {
                 two.createTopic("orders", 1, 2);
@@ -59,7 +59,7 @@ class LeadershipApiTest {
     }
 
     @Test
-    void anElectionOfAllAnswersOnlyWhatNeededOne() throws Exception {
+    void anElectionForAllPartitionsReportsOnlyThoseThatNeededOne() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             one.createTopic("orders", 3, 1);
             var request = new ElectLeadersRequestData().setTopicPartitions(null);
@@ -72,7 +72,7 @@ class LeadershipApiTest {
     }
 
     @Test
-    void anElectionOfNoKnownKindIsRefused() throws Exception {
+    void anUnknownElectionTypeIsRejected() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var request =
                     new ElectLeadersRequestData()
@@ -84,7 +84,7 @@ class LeadershipApiTest {
     }
 
     @Test
-    void leadershipGoesBackToTheFirstReplicaByItself() throws Exception {
+    void leadershipReturnsToThePreferredReplicaAutomatically() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             try (var two = TestNode.broker(1, controller.port())) {
                 two.createTopic("orders", 2, 2);
@@ -110,7 +110,7 @@ class LeadershipApiTest {
     }
 
     @Test
-    void aReassignmentIsListedUntilItIsThroughAndCanBeCancelled() throws Exception {
+    void aReassignmentIsListedUntilItCompletesAndCanBeCancelled() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             one.createTopic("orders", 1, 1);
             try (var two = TestNode.broker(1, controller.port())) {
@@ -176,7 +176,7 @@ class LeadershipApiTest {
     }
 
     @Test
-    void theControllersTellHowTheirLogStands() throws Exception {
+    void theControllersReportTheQuorumStatus() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             var request =
                     new DescribeQuorumRequestData()
@@ -206,7 +206,7 @@ class LeadershipApiTest {
                 .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()));
     }
 
-    /** The leader asks for an ISR of both. */
+    /** The leader proposes an ISR with both nodes. */
     private void join(TestNode leader, int partition, TestNode joining) throws Exception {
         PartitionImage now = controller.image().partition("orders", partition);
         var wanted =

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A controller that needs no others, listening for the time of one test. Nothing may have broken on
- * its loop by the end.
+ * A single controller that listens for the duration of one test. The test fails if anything has
+ * failed on its loop.
  */
 final class LoneController implements BeforeEachCallback, AfterEachCallback {
 

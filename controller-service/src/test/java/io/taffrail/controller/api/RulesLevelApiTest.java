@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What counts at which level of the rules, as it shows over a connection (KIP-584). */
+/** The behaviour at each feature level, as seen over a connection (KIP-584). */
 class RulesLevelApiTest {
 
     private static final byte UPGRADE = 1;
@@ -29,7 +29,7 @@ class RulesLevelApiTest {
     @RegisterExtension private final LoneController controller = new LoneController(Map.of());
 
     @Test
-    void aDrainIsRefusedUntilTheLevelIsFinalized() throws Exception {
+    void aDrainIsRejectedUntilTheLevelIsFinalized() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             assertThat(finalizeLevel(one, 1, DOWNGRADE)).isEqualTo(Errors.NONE);
 
@@ -44,7 +44,7 @@ class RulesLevelApiTest {
     }
 
     @Test
-    void aLevelThatThisBuildDoesNotKnowIsRefusedAndBreaksNothing() throws Exception {
+    void anUnsupportedLevelIsRejectedAndBreaksNothing() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             assertThat(finalizeLevel(one, 99, UPGRADE)).isEqualTo(Errors.INVALID_UPDATE_VERSION);
             assertThat(controller.image().featureLevel(FeatureRules.RULES))
@@ -53,7 +53,7 @@ class RulesLevelApiTest {
     }
 
     @Test
-    void aNodeOfABuildBeforeTheLevelIsNotRegistered() throws Exception {
+    void aNodeThatPredatesTheLevelIsNotRegistered() throws Exception {
         try (var one = TestNode.broker(0, controller.port())) {
             assertThat(register(one)).isEqualTo(Errors.UNSUPPORTED_VERSION);
             assertThat(controller.image().node(7)).isNull();
@@ -63,7 +63,7 @@ class RulesLevelApiTest {
         }
     }
 
-    /** As a build registers that does not say which levels it knows. */
+    /** Registers like a version that does not declare its supported levels. */
     private static Errors register(TestNode node) throws Exception {
         var request =
                 new BrokerRegistrationRequestData()

@@ -21,7 +21,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** A node as brokers and gateways have it: the real link over a real connection. */
+/** A node with the same controller link as brokers and gateways, over a real connection. */
 public final class TestNode implements AutoCloseable {
 
     private final NodeAddress controller;
@@ -34,7 +34,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     /**
-     * @param controllerPorts in the order in which it tries them
+     * @param controllerPorts in the order in which they are tried
      */
     TestNode(int id, UUID incarnation, long heartbeatMs, int... controllerPorts) {
         List<NodeAddress> controllers =
@@ -90,7 +90,7 @@ public final class TestNode implements AutoCloseable {
         return ask(request, CreateTopicsResponseData.class);
     }
 
-    /** As when the process is killed: the connections end, and nothing is said. */
+    /** Closes the connections without notice, as when the process is killed. */
     @Override
     public void close() {
         link.close();

@@ -38,7 +38,7 @@ class ControllerApplicationTest {
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
-    void whatNodesDoCanBeQueriedAndSurvivesTheLossOfTheDatabase() throws Exception {
+    void nodeActivityCanBeQueriedAndSurvivesTheLossOfTheDatabase() throws Exception {
         try (var app = start()) {
             int port = app.getBean(ControllerNode.class).port();
             try (var broker = TestNode.broker(0, port)) {
@@ -51,7 +51,7 @@ class ControllerApplicationTest {
                 assertThat(get(app, "topics").at("/items/0/name").asString()).isEqualTo("orders");
                 assertThat(get(app, "brokers?fenced=false").at("/items/0/id").asInt()).isZero();
             }
-            // The connection's end is the node's end; nobody waits for a timeout.
+            // A closed connection fences the node, without waiting for the session timeout.
             await().atMost(Duration.ofSeconds(10))
                     .untilAsserted(() ->
                             assertThat(get(app, "partitions?offline=true").at("/total"))
@@ -79,7 +79,7 @@ class ControllerApplicationTest {
     }
 
     @Test
-    void aQueryThatCannotBeReadIsAProblemThatSaysWhy() throws Exception {
+    void anUnparsableQueryReturnsAProblemWithTheReason() throws Exception {
         try (var app = start()) {
             HttpResponse<String> tooLarge = fetch(app, "/controller/v1/topics?size=1001");
             assertThat(tooLarge.statusCode()).isEqualTo(400);
@@ -96,7 +96,7 @@ class ControllerApplicationTest {
     }
 
     @Test
-    void aDamagedDatabaseIsPutAsideAndFilledAgain() throws Exception {
+    void aDamagedDatabaseIsSetAsideAndRebuilt() throws Exception {
         try (var app = start()) {
             try (var broker = TestNode.broker(0, app.getBean(ControllerNode.class).port())) {
                 broker.createTopic("orders", 2, 1);
@@ -137,7 +137,7 @@ class ControllerApplicationTest {
     }
 
     @Test
-    void whereGatewaysAskForPasswordsOnlyHealthIsFree() throws Exception {
+    void withAnAuthorizerOnlyHealthNeedsNoAuthentication() throws Exception {
         String authorizer =
                 "--taffrail.controller.broker-defaults[authorizer.class.name]="
                         + "org.apache.kafka.metadata.authorizer.StandardAuthorizer";

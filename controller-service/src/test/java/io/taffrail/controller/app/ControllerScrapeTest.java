@@ -24,7 +24,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a controller of three brokers tells Prometheus, as one of them goes. */
+/** The Prometheus metrics of a controller with three brokers, one of which fails. */
 class ControllerScrapeTest {
 
     private static final int PARTITIONS_MAX = 4;
@@ -48,7 +48,7 @@ class ControllerScrapeTest {
     }
 
     @Test
-    void aClusterThatIsWellLacksNothing() throws IOException {
+    void aHealthyClusterReportsNoProblems() throws IOException {
         assertThat(text())
                 .contains("\ntaffrail_topics 3.0\n", "\ntaffrail_partitions 4.0\n")
                 .contains("\ntaffrail_offline_partitions 0.0\n")
@@ -61,7 +61,7 @@ class ControllerScrapeTest {
     }
 
     @Test
-    void aBrokerThatGoesIsSeenInWhatItLedAndReplicated() throws IOException {
+    void aFailedBrokerShowsInThePartitionsThatItLedAndReplicated() throws IOException {
         ask(new FenceNode(1, log.image().node(1).epoch()));
         assertThat(text())
                 .contains("\ntaffrail_offline_partitions 1.0\n")
@@ -80,7 +80,7 @@ class ControllerScrapeTest {
     }
 
     @Test
-    void partitionsBelowTheirMinimumAreThoseThatRefuseWrites() throws IOException {
+    void partitionsBelowTheirMinimumIsrAreThoseThatRejectWrites() throws IOException {
         ask(new FenceNode(3, log.image().node(3).epoch()));
         assertThat(text()).contains("\ntaffrail_under_min_isr_partitions 0.0\n");
         ask(new FenceNode(1, log.image().node(1).epoch()));
@@ -88,7 +88,7 @@ class ControllerScrapeTest {
     }
 
     @Test
-    void aControllerThatDoesNotLeadCountsNothingUnderKafkasNames() throws IOException {
+    void anInactiveControllerReportsZeroForKafkasMetrics() throws IOException {
         log.close();
         assertThat(text())
                 .contains("\ntaffrail_partitions 4.0\n")
@@ -98,7 +98,7 @@ class ControllerScrapeTest {
     }
 
     @Test
-    void partitionsBeyondTheBoundHaveNoSeriesOfTheirOwn() throws IOException {
+    void partitionsBeyondTheLimitHaveNoIndividualSeries() throws IOException {
         create("more", List.of(List.of(1)), Map.of());
         assertThat(text())
                 .contains("\ntaffrail_partitions 5.0\n", "\nkafka_brokers 3.0\n")

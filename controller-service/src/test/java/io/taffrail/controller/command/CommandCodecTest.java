@@ -196,7 +196,7 @@ class CommandCodecTest {
                                     Map.of("before", "0=5"))));
 
     @Test
-    void everyCommandComesBackAsItWas() {
+    void everyCommandRoundTrips() {
         for (ControllerCommand command : EVERY_COMMAND) {
             var stamped = new StampedCommand(STAMP, command);
             assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(stamped))))
@@ -235,9 +235,9 @@ class CommandCodecTest {
                                 + "02610262"); // a = b
     }
 
-    /** By the bytes that earlier builds wrote. */
+    /** Uses the bytes that earlier versions wrote. */
     @Test
-    void aClusterBeginsAtTheLevelOfItsTimeWhateverThisBuildSupports() {
+    void aClusterStartsAtItsRecordedLevelRegardlessOfThisVersion() {
         byte[] bytes = HexFormat.of().parseHex("01d00f00000000000000ff0c557365723a6101");
         StampedCommand stamped = CommandCodec.decode(ByteBuffer.wrap(bytes));
         assertThat(stamped.command()).isEqualTo(new CreateCluster((short) 4));
@@ -245,7 +245,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void commandsThatAreCutShortOrOfAnotherVersionAreRefused() {
+    void truncatedCommandsAndOtherVersionsAreRejected() {
         for (ControllerCommand command : EVERY_COMMAND) {
             byte[] bytes = CommandCodec.encode(new StampedCommand(STAMP, command));
             for (int length = 0; length < bytes.length; length++) {

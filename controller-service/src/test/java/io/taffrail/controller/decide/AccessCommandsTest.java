@@ -32,7 +32,7 @@ import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import io.taffrail.kernel.access.ScramCredential;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ImageCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -63,7 +63,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void anAclForAHostNameIsRefusedWithAllOthersOfItsCommand() {
+    void anAclForAHostNameRejectsItsWholeCommand() {
         CommandReply reply =
                 given.when(new AddAcls(List.of(acl("orders", "*"), acl("orders", "shop.local"))));
 
@@ -74,7 +74,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void aUserHasAPasswordForEachMechanismUntilItIsTakenAway() {
+    void aUserHasAPasswordForEachMechanismUntilItIsDeleted() {
         given.when(password("alice", "SCRAM-SHA-256", 4096));
         given.when(password("alice", "SCRAM-SHA-512", 8192));
         assertThat(given.image.access().credentials("alice"))
@@ -83,17 +83,17 @@ class AccessCommandsTest {
         given.when(without("SCRAM-SHA-256"));
         given.when(without("SCRAM-SHA-512"));
         assertThat(given.image.access().users()).isEmpty();
-        assertThat(given.refusal(without("SCRAM-SHA-512"))).isEqualTo(Rejection.RESOURCE_NOT_FOUND);
+        assertThat(given.refusal(without("SCRAM-SHA-512"))).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND);
     }
 
     @Test
-    void aPasswordThatIsTooEasyToGuessIsRefused() {
+    void aWeakCredentialIsRejected() {
         assertThat(given.refusal(password("alice", "SCRAM-SHA-256", 4095)))
-                .isEqualTo(Rejection.UNACCEPTABLE_CREDENTIAL);
+                .isEqualTo(ErrorCode.UNACCEPTABLE_CREDENTIAL);
         assertThat(given.refusal(password("", "SCRAM-SHA-256", 4096)))
-                .isEqualTo(Rejection.UNACCEPTABLE_CREDENTIAL);
+                .isEqualTo(ErrorCode.UNACCEPTABLE_CREDENTIAL);
         assertThat(given.refusal(password("alice", "PLAIN", 4096)))
-                .isEqualTo(Rejection.UNSUPPORTED_SASL_MECHANISM);
+                .isEqualTo(ErrorCode.UNSUPPORTED_SASL_MECHANISM);
     }
 
     @Test
@@ -111,7 +111,7 @@ class AccessCommandsTest {
             var edits = List.of(new QuotaEdit("producer_byte_rate", 2048.0), bad);
             assertThat(given.refusal(new ChangeQuotas(ALICES, edits)))
                     .as("%s", bad)
-                    .isEqualTo(Rejection.INVALID_REQUEST);
+                    .isEqualTo(ErrorCode.INVALID_REQUEST);
         }
         assertThat(given.image.access().quotas().get(ALICES))
                 .containsOnly(Map.entry("producer_byte_rate", 1024.0));
@@ -131,26 +131,26 @@ class AccessCommandsTest {
                         new QuotaEntity("alice", null, "10.0.0.7"),
                         new QuotaEntity(null, null, "shop.local"))) {
             assertThat(given.refusal(new ChangeQuotas(nobody, rate)))
-                    .isEqualTo(Rejection.INVALID_REQUEST);
+                    .isEqualTo(ErrorCode.INVALID_REQUEST);
         }
     }
 
     @Test
-    void anApiKeyIsMadeOnceAndWithdrawnOnce() {
+    void anApiKeyIsCreatedOnceAndRevokedOnce() {
         var made = new ChangeApiKey("k1", new ApiKey("k1", "alice", "aGFzaA==", 0, ApiKey.NEVER));
         assertThat(given.when(made)).isEqualTo(new Accepted());
-        assertThat(given.refusal(made)).isEqualTo(Rejection.DUPLICATE_RESOURCE);
+        assertThat(given.refusal(made)).isEqualTo(ErrorCode.DUPLICATE_RESOURCE);
 
         var withdrawn = new ChangeApiKey("k1", null);
         assertThat(given.when(withdrawn)).isEqualTo(new Accepted());
-        assertThat(given.refusal(withdrawn)).isEqualTo(Rejection.RESOURCE_NOT_FOUND);
+        assertThat(given.refusal(withdrawn)).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND);
 
         var past = new ChangeApiKey("k2", new ApiKey("k2", "alice", "aGFzaA==", 0, 5));
         assertThat(message(given.when(past))).contains("is in the past");
     }
 
     @Test
-    void buildsThatReadNoUsersAreNotMadeToWriteThem() {
+    void levelsThatDoNotSupportUsersCannotStoreThem() {
         given.when(new AddAcls(List.of(acl("orders", "*"))));
         var lower = new UpdateFeature(FeatureRules.RULES, (short) 4, true);
         assertThat(message(given.when(lower)))
@@ -165,7 +165,7 @@ class AccessCommandsTest {
                         password("alice", "SCRAM-SHA-256", 4096),
                         new ChangeQuotas(ALICES, List.of()),
                         new ChangeApiKey("k1", null))) {
-            assertThat(given.refusal(command)).isEqualTo(Rejection.UNSUPPORTED_VERSION);
+            assertThat(given.refusal(command)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         }
     }
 
@@ -221,7 +221,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void deletingAUserKeepsDenialsAndWhatBelongsToOthers() {
+    void deletingAUserKeepsDenyAclsAndTheDataOfOtherUsers() {
         Acl allowed = acl("orders", "*");
         var denied = new Acl(allowed.resource(), allowed.principal(), "*", Operation.WRITE, false);
         given.when(new AddAcls(List.of(allowed, denied)));
@@ -237,7 +237,7 @@ class AccessCommandsTest {
     }
 
     @Test
-    void aSnapshotKeepsWhatLevelSixAddsAndLevelFiveHasNoneOfIt() {
+    void aSnapshotKeepsTheDataOfLevelSixAndLevelFiveHasNoneOfIt() {
         var lower = new UpdateFeature(FeatureRules.RULES, (short) 5, true);
         key("k", "alice", Origin.external(1, Set.of("ops")));
         given.when(new ChangeAccess(new CreateTokenSecret("first")));
@@ -258,7 +258,7 @@ class AccessCommandsTest {
                 .matches(key -> key.equals(key.plain()));
         assertThat(given.image.access().tokenSecret()).isNull();
         assertThat(given.refusal(new ChangeAccess(new KeyUsed("k"))))
-                .isEqualTo(Rejection.UNSUPPORTED_VERSION);
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 
     private static Acl acl(String topic, String host) {

@@ -12,13 +12,13 @@ import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.SchemaConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the controllers' files say, and what counts only from its level of the rules on. */
+/** The settings from the controllers' files, and the settings that require a feature level. */
 class AgreedSettingsTest {
 
     private final Given given = Given.brokers(3);
@@ -47,7 +47,7 @@ class AgreedSettingsTest {
     }
 
     @Test
-    void oneBrokerCannotHaveAMinimumOfItsOwn() {
+    void oneBrokerCannotHaveItsOwnMinimumIsr() {
         assertThat(message(set(ConfigResource.broker(1), "min.insync.replicas", "1")))
                 .isEqualTo(
                         "min.insync.replicas must be the same on all brokers: set it cluster-wide, or on a topic");
@@ -56,14 +56,14 @@ class AgreedSettingsTest {
     }
 
     @Test
-    void whatEarlierBuildsWouldDecideOtherwiseWaitsForItsLevel() {
+    void changesThatEarlierVersionsWouldDecideDifferentlyRequireTheirLevel() {
         level(4, true);
         var withoutPolicy = new CreateTopic("u", 1, 1, List.of(), Map.of("cleanup.policy", ""));
         var withSchemas =
                 new CreateTopic(
                         "v", 1, 1, List.of(), Map.of(SchemaConfigs.VALUE_VALIDATION, "true"));
-        assertThat(given.refusal(withoutPolicy)).isEqualTo(Rejection.INVALID_CONFIG);
-        assertThat(given.refusal(withSchemas)).isEqualTo(Rejection.INVALID_CONFIG);
+        assertThat(given.refusal(withoutPolicy)).isEqualTo(ErrorCode.INVALID_CONFIG);
+        assertThat(given.refusal(withSchemas)).isEqualTo(ErrorCode.INVALID_CONFIG);
         for (AlterConfigs command :
                 List.of(
                         command(ConfigResource.CONTROLLERS, "min.insync.replicas", "2"),
@@ -71,7 +71,7 @@ class AgreedSettingsTest {
                         command(ConfigResource.ALL_BROKERS, "num.io.threads", "2"),
                         command(ConfigResource.ALL_BROKERS, "log.cleaner.threads", "2"),
                         command(ConfigResource.ALL_BROKERS, "producer.id.expiration.ms", "2"))) {
-            assertThat(given.refusal(command)).isEqualTo(Rejection.UNSUPPORTED_VERSION);
+            assertThat(given.refusal(command)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         }
 
         level(5, false);
@@ -82,7 +82,7 @@ class AgreedSettingsTest {
     }
 
     @Test
-    void aLowerLevelTakesTheFilesAwayAndAsksPeopleForTheirOwnSettings() {
+    void aDowngradeRemovesFileSettingsAndRequiresUsersToDeleteTheirOwn() {
         set(ConfigResource.CONTROLLERS, "min.insync.replicas", "2");
         set(ConfigResource.group("billing"), "consumer.session.timeout.ms", "50000");
         assertThat(message(level(4, true)))

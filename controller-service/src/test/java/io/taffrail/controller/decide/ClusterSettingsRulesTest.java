@@ -17,7 +17,7 @@ import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.balance.ReplicationDefaults;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -80,7 +80,7 @@ class ClusterSettingsRulesTest {
         given.when(new UnregisterNode(1));
         start(2, Map.of());
         assertThat(retention(2, Map.of())).isEqualTo(3_600_000);
-        assertThat(given.refusal(level(6))).isEqualTo(Rejection.INVALID_UPDATE_VERSION);
+        assertThat(given.refusal(level(6))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
     }
 
     @Test
@@ -161,7 +161,7 @@ class ClusterSettingsRulesTest {
         given.when(new UnregisterNode(4));
         assertThat(given.image.node(4)).isNull();
         set(ConfigResource.broker(3), "broker.decommission", new UUID(1, 3).toString());
-        assertThat(given.refusal(new UnregisterNode(2))).isEqualTo(Rejection.INVALID_REQUEST);
+        assertThat(given.refusal(new UnregisterNode(2))).isEqualTo(ErrorCode.INVALID_REQUEST);
         assertThat(retention(1, AN_HOUR)).isEqualTo(-1);
 
         setForAll("log.retention.ms", "-1");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.controller.command.ControllerCommand.CreatePartitions;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,23 +22,23 @@ class ClusterSizeTest {
     }
 
     @Test
-    void aTopicMayFillTheClusterAndNotMore() {
+    void aTopicMayReachThePartitionLimitButNotExceedIt() {
         assertThat(size.objection(given.image, topic("more", 2), 0)).isEmpty();
         assertThat(size.objection(given.image, topic("more", 3), 0))
                 .hasValueSatisfying(refused -> {
-                    assertThat(refused.rejected().reason()).isEqualTo(Rejection.POLICY_VIOLATION);
+                    assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.POLICY_VIOLATION);
                     assertThat(refused.rejected().message())
                             .contains("has 8 partitions", "3 more", "limit of 10", "TAFFRAIL_HEAP");
                 });
     }
 
     @Test
-    void whatIsUnderWayCountsAsWell() {
+    void partitionsInFlightCountToo() {
         assertThat(size.objection(given.image, topic("more", 2), 1)).isPresent();
     }
 
     @Test
-    void ofAddedPartitionsOnlyTheNewOnesCount() {
+    void addingPartitionsCountsOnlyTheNewOnes() {
         assertThat(size.objection(given.image, new CreatePartitions("orders", 10, List.of()), 0))
                 .isEmpty();
         assertThat(size.objection(given.image, new CreatePartitions("orders", 11, List.of()), 0))
@@ -46,7 +46,7 @@ class ClusterSizeTest {
     }
 
     @Test
-    void aClusterThatIsTooLargeAlreadyCanStillBeMadeSmaller() {
+    void aClusterAboveTheLimitCanStillShrink() {
         var delete = new DeleteTopic(given.image.topic("orders").id());
 
         assertThat(new ClusterSize(1).objection(given.image, delete, 0)).isEmpty();

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Three brokers, and some gateways between whom fifty shards are to be shared. */
+/** Three brokers, and some gateways that share fifty coordinator partitions. */
 class CoordinatorRulesTest {
 
     private static final String OFFSETS = CoordinatedTopics.CONSUMER_OFFSETS;
@@ -26,7 +26,7 @@ class CoordinatorRulesTest {
     private final Given given = Given.brokers(3);
 
     @Test
-    void shardsOfANewTopicAreSharedAmongTheGatewaysInTheSameDecision() {
+    void partitionsOfANewTopicAreAssignedToGatewaysInTheSameDecision() {
         given.gateway(1000).gateway(1001);
 
         createOffsets();
@@ -35,7 +35,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void aShardWithAnOwnerIsNeverInItsFirstEpochSoThatNoClientGuessesIt() {
+    void anOwnedPartitionIsNeverInItsFirstEpochSoThatNoClientGuessesIt() {
         given.gateway(1000);
 
         createOffsets();
@@ -44,7 +44,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void anotherOwnerRaisesTheEpochUnderTheSameLeader() {
+    void aNewOwnerIncrementsTheEpochUnderTheSameLeader() {
         given.gateway(1000).gateway(1001);
         createOffsets();
         PartitionImage before = shardOf(1000);
@@ -64,7 +64,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void whatADepartedGatewayOwnedGoesToThoseWithTheFewestAndNothingElseMoves() {
+    void partitionsOfADepartedGatewayGoToTheLeastLoadedAndNothingElseMoves() {
         given.gateway(1000).gateway(1001).gateway(1002);
         createOffsets();
         Map<Integer, Integer> before = owners();
@@ -76,7 +76,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void aGatewayThatJoinsGetsItsShareByTheFewestMoves() {
+    void aJoiningGatewayGetsItsShareWithTheFewestMoves() {
         given.gateway(1000).gateway(1001);
         createOffsets();
         Map<Integer, Integer> before = owners();
@@ -88,7 +88,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void aGatewayThatBeginsToStopLosesItsShardsAtOnce() {
+    void aGatewayInControlledShutdownLosesItsPartitionsImmediately() {
         given.gateway(1000).gateway(1001);
         createOffsets();
 
@@ -98,7 +98,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void aGatewayThatRegistersAnewLosesItsShardsUntilItServesAgain() {
+    void aGatewayThatRegistersAgainLosesItsPartitionsUntilItIsUnfenced() {
         given.gateway(1000).gateway(1001);
         createOffsets();
 
@@ -109,7 +109,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void withoutAGatewayNobodyOwnsAnythingUntilOneComes() {
+    void partitionsHaveNoOwnerUntilAGatewayJoins() {
         createOffsets();
         assertThat(counts()).isEqualTo(Map.of(PartitionImage.NO_COORDINATOR, 50));
         assertThat(shards()).extracting(PartitionImage::leaderEpoch).containsOnly(0);
@@ -132,7 +132,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void whatChangesNothingRaisesNoEpoch() {
+    void aDecisionWithoutMovesIncrementsNoEpoch() {
         given.gateway(1000).gateway(1001);
         createOffsets();
         List<PartitionImage> before = shards();
@@ -146,7 +146,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void anElectionLeavesTheOwnerAndOtherTopicsHaveNone() {
+    void anElectionKeepsTheOwnerAndOtherTopicsHaveNone() {
         given.gateway(1000).gateway(1001).topic("t", List.of(List.of(1, 2)));
         createOffsets();
         Map<Integer, Integer> before = owners();
@@ -158,7 +158,7 @@ class CoordinatorRulesTest {
     }
 
     @Test
-    void ownersAreNamedOnceTheLevelIsRaisedAndForgottenBelowIt() {
+    void ownersAreAssignedOnceTheLevelIsRaisedAndRemovedBelowIt() {
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 2, true));
         given.gateway(1000);
         createOffsets();

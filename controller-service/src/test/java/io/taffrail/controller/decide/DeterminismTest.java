@@ -34,11 +34,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Random commands, told to two controllers, one of which restarts from a snapshot all the time. */
+/** Applies random commands to two controllers, one of which keeps restarting from a snapshot. */
 class DeterminismTest {
 
     @Test
-    void controllersThatReadTheSameLogComeToTheSameImageAndItIsSound() {
+    void controllersThatReadTheSameLogReachTheSameValidImage() {
         for (long seed = 0; seed < 40; seed++) {
             var chance = new Random(seed);
             Given one = Given.brokers(4);
@@ -133,7 +133,7 @@ class DeterminismTest {
                 chance.nextInt(4) == 0 ? null : ids.subList(0, 1 + chance.nextInt(4)));
     }
 
-    /** The leader of the first partition asks for everybody who is alive. */
+    /** The leader of the first partition proposes an ISR of all active replicas. */
     private static ControllerCommand allInSync(@Nullable TopicImage topic, MetadataImage image) {
         PartitionImage p = topic == null ? null : topic.partitions().getFirst();
         NodeImage leader = p == null ? null : image.node(p.leader());

@@ -13,7 +13,7 @@ import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.BrokerConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
@@ -29,7 +29,7 @@ class DrainRulesTest {
             Given.brokers(3).topic("t", List.of(List.of(1, 2))).topic("alone", List.of(List.of(1)));
 
     @Test
-    void whatADrainedBrokerLedIsLedByOthersAndStaysReplicated() {
+    void aDrainedBrokerLosesItsLeadershipsAndKeepsReplicating() {
         int epoch = given.partition("t", 0).leaderEpoch();
 
         assertThat(drain(1)).isEqualTo(new Accepted());
@@ -45,14 +45,14 @@ class DrainRulesTest {
     }
 
     @Test
-    void whatNobodyElseCanLeadStaysLed() {
+    void aPartitionWithoutAnotherCandidateKeepsItsLeader() {
         drain(1);
 
         assertThat(given.partition("alone", 0).leader()).isEqualTo(1);
     }
 
     @Test
-    void leadershipMovesAsSoonAsSomebodyElseIsInStep() {
+    void leadershipMovesAsSoonAsAnotherReplicaIsInSync() {
         fence(2);
         drain(1);
         assertThat(given.partition("t", 0).leader()).isEqualTo(1);
@@ -64,7 +64,7 @@ class DrainRulesTest {
     }
 
     @Test
-    void aDrainedBrokerIsElectedOnlyWhereNobodyElseCanBe() {
+    void aDrainedBrokerIsElectedOnlyAsALastResort() {
         given.topic("three", List.of(List.of(2, 1, 3)));
         drain(1);
 
@@ -75,7 +75,7 @@ class DrainRulesTest {
     }
 
     @Test
-    void nobodyIsMovedBackToABrokerThatIsBeingDrained() {
+    void leadershipDoesNotReturnToADrainingBroker() {
         drain(1);
 
         assertThat(LeaderBalance.due(given.image, 0)).isEmpty();
@@ -97,7 +97,7 @@ class DrainRulesTest {
     }
 
     @Test
-    void whereAllAreBeingDrainedTheyServeOn() {
+    void ifAllBrokersAreDrainingTheyKeepServing() {
         drain(1);
         drain(2);
         drain(3);
@@ -108,7 +108,7 @@ class DrainRulesTest {
     }
 
     @Test
-    void afterTheDrainTheFirstReplicaMayLeadAgain() {
+    void afterTheDrainThePreferredReplicaMayLeadAgain() {
         drain(1);
 
         given.when(edit(ConfigResource.broker(1), ConfigEdit.Operation.DELETE, null));
@@ -117,7 +117,7 @@ class DrainRulesTest {
     }
 
     @Test
-    void aDrainOutlivesTheBrokersRestart() {
+    void aDrainSurvivesTheBrokersRestart() {
         drain(1);
         fence(1);
 
@@ -132,15 +132,15 @@ class DrainRulesTest {
         assertThat(
                         given.refusal(
                                 edit(ConfigResource.ALL_BROKERS, ConfigEdit.Operation.SET, "true")))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
     }
 
     @Test
-    void aClusterOfAnOlderLevelRefusesADrainUntilTheLevelIsRaised() {
+    void aClusterAtAnOlderLevelRejectsADrainUntilTheLevelIsRaised() {
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 1, true));
 
         Refused refused = (Refused) drain(1);
-        assertThat(refused.rejected().reason()).isEqualTo(Rejection.UNSUPPORTED_VERSION);
+        assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         assertThat(refused.rejected().message())
                 .contains("requires taffrail.rules level 2")
                 .contains("the cluster is at level 1");
@@ -151,11 +151,11 @@ class DrainRulesTest {
     }
 
     @Test
-    void aLevelThatKnowsNoDrainIsNotGoneBackToDuringOne() {
+    void aDowngradeBelowDrainSupportIsRejectedDuringADrain() {
         drain(1);
 
         assertThat(given.refusal(new UpdateFeature(FeatureRules.RULES, (short) 1, true)))
-                .isEqualTo(Rejection.INVALID_UPDATE_VERSION);
+                .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
     }
 
     private Object drain(int id) {

@@ -21,7 +21,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who may lead although it is not in sync (KIP-966); three replicas, two must be in sync. */
+/** Eligible leader replicas (KIP-966), with three replicas and a minimum ISR of two. */
 class EligibleReplicasTest {
 
     private final Given given = Given.brokers(3).topic("t", List.of(List.of(1, 2, 3)));
@@ -32,14 +32,14 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void whoLeavesWhileEnoughStayIsNotEligible() {
+    void aReplicaThatLeavesWhileTheMinimumIsMetIsNotEligible() {
         fence(3);
         assertThat(partition().isr()).containsExactly(1, 2);
         assertThat(partition().elr()).isEmpty();
     }
 
     @Test
-    void whoLeavesWhenTooFewStayIsEligibleForItLacksNothing() {
+    void aReplicaThatLeavesBelowTheMinimumIsEligible() {
         fence(3);
         fence(2);
         assertThat(partition().isr()).containsExactly(1);
@@ -47,7 +47,7 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void anEligibleReplicaLeadsWhenTheLastInSyncOneGoes() {
+    void anEligibleReplicaLeadsWhenTheLastInSyncReplicaFails() {
         fence(3);
         fence(2);
         unfence(2);
@@ -59,7 +59,7 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void anEligibleReplicaLeadsAsSoonAsItIsBack() {
+    void anEligibleReplicaLeadsAsSoonAsItReturns() {
         fence(3);
         fence(2);
         fence(1);
@@ -73,7 +73,7 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void eligibleReplicasAreForgottenWhenEnoughAreInSyncAgain() {
+    void eligibleReplicasAreClearedWhenEnoughAreInSyncAgain() {
         fence(3);
         fence(2);
         unfence(2);
@@ -83,21 +83,21 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void whoALeaderPutsOutIsEligibleWhenTooFewStay() {
+    void aReplicaThatTheLeaderRemovesBelowTheMinimumIsEligible() {
         propose(1);
         assertThat(partition().elr()).containsExactlyInAnyOrder(2, 3);
         assertThat(partition().leader()).isEqualTo(1);
     }
 
     @Test
-    void aSmallerMinimumForgetsThoseWhoWillBeLeftBehind() {
+    void aLowerMinimumClearsTheEligibleReplicas() {
         propose(1);
         set("min.insync.replicas", "1");
         assertThat(partition().elr()).isEmpty();
     }
 
     @Test
-    void aNodeThatComesBackWithoutItsDiskIsCountedOnNoMore() {
+    void aNodeThatReturnsWithoutItsDiskIsNoLongerEligible() {
         fence(3);
         fence(2);
         given.when(onAnotherDisk(2));
@@ -111,7 +111,7 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void thePartitionStaysOfflineWhenTheLastOneLosesItsDisk() {
+    void thePartitionStaysOfflineWhenTheLastReplicaLosesItsDisk() {
         fence(3);
         fence(2);
         given.when(onAnotherDisk(2));
@@ -126,7 +126,7 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void aTopicThatAllowsItGoesOnWithWhatThereIs() {
+    void aTopicThatAllowsUncleanElectionsContinuesWithAnyReplica() {
         fence(3);
         fence(2);
         fence(1);
@@ -139,7 +139,7 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void aNodeThatIsForgottenIsNotEligible() {
+    void anUnregisteredNodeIsNotEligible() {
         fence(3);
         fence(2);
         given.when(new UnregisterNode(2));
@@ -147,7 +147,7 @@ class EligibleReplicasTest {
     }
 
     @Test
-    void theOnlyReplicaOfAPartitionKeepsItOnWhateverDiskItComesBack() {
+    void theOnlyReplicaOfAPartitionLeadsAgainWithAnyDisk() {
         given.topic("alone", List.of(List.of(2)));
         given.when(onAnotherDisk(2));
         unfence(2);

@@ -12,7 +12,7 @@ import io.taffrail.controller.command.ControllerCommand.IsrProposal;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.StampedCommand;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.machine.Decision;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEntry;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster's history so far, told in commands; the rules under test are the ones that told it. */
+/** Builds a cluster's state by applying commands with the rules under test. */
 final class Given {
 
     MetadataImage image = MetadataImage.EMPTY;
@@ -40,7 +40,7 @@ final class Given {
         return given;
     }
 
-    /** Brokers 1 to {@code count}, registered and alive, all in one rack. */
+    /** Brokers 1 to {@code count}, registered and unfenced, all in one rack. */
     static Given brokers(int count) {
         Given given = cluster();
         for (int id = 1; id <= count; id++) {
@@ -55,7 +55,7 @@ final class Given {
         return this;
     }
 
-    /** A gateway that Kafka's clients can reach, registered and alive. */
+    /** A registered, unfenced gateway that Kafka's clients can reach. */
     Given gateway(int id) {
         return gateway(id, Endpoint.KAFKA);
     }
@@ -100,8 +100,8 @@ final class Given {
         return decision.reply();
     }
 
-    /** The reason of a refusal, after checking that a refusal changes nothing. */
-    Rejection refusal(ControllerCommand command) {
+    /** Returns the reason for a rejection, after checking that it changed nothing. */
+    ErrorCode refusal(ControllerCommand command) {
         CommandReply reply = when(command);
         if (!(reply instanceof Refused refused)) {
             throw new AssertionError("expected a refusal of " + command + ", but got " + reply);
@@ -112,7 +112,7 @@ final class Given {
         return refused.rejected().reason();
     }
 
-    /** The leader of the topic's first partition asks for that ISR. */
+    /** The leader of the topic's first partition proposes that ISR. */
     CommandReply propose(String topic, Integer... isr) {
         PartitionImage partition = partition(topic, 0);
         int leader = partition.leader();

@@ -14,7 +14,7 @@ import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.IsrMember;
 import io.taffrail.controller.command.ControllerCommand.IsrProposal;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import java.util.Arrays;
 import java.util.List;
@@ -38,24 +38,24 @@ class IsrAndConfigRulesTest {
     }
 
     @Test
-    void aProposalForAnEarlierStateIsRefused() {
+    void aStaleProposalIsRejected() {
         propose(1, 0, 0, 1, 2);
 
-        assertThat(reason(propose(1, 0, 0, 1, 3))).isEqualTo(Rejection.INVALID_UPDATE_VERSION);
+        assertThat(reason(propose(1, 0, 0, 1, 3))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(given.partition("t", 0).isr()).containsExactly(1, 2);
     }
 
     @Test
-    void whoeverLeadsNoMoreChangesNothing() {
+    void aDeposedLeaderChangesNothing() {
         given.when(new FenceNode(1, given.epoch(1)));
         given.when(new UnfenceNode(1, given.epoch(1)));
         int partitionEpoch = given.partition("t", 0).partitionEpoch();
 
         assertThat(reason(propose(1, 0, partitionEpoch, 1)))
-                .isEqualTo(Rejection.FENCED_LEADER_EPOCH);
+                .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
         assertThat(reason(propose(2, 0, partitionEpoch, 2)))
                 .as("the new leader, in the epoch before")
-                .isEqualTo(Rejection.FENCED_LEADER_EPOCH);
+                .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
         assertThat(propose(2, 1, partitionEpoch, 2).refused()).isNull();
     }
 
@@ -65,31 +65,31 @@ class IsrAndConfigRulesTest {
         int partitionEpoch = given.partition("t", 0).partitionEpoch();
 
         assertThat(reason(propose(1, 0, partitionEpoch, 1, 2, 3)))
-                .isEqualTo(Rejection.INELIGIBLE_REPLICA);
+                .isEqualTo(ErrorCode.INELIGIBLE_REPLICA);
     }
 
     @Test
-    void aReplicaThatRestartedSinceItWasHeardFromCannotJoin() {
+    void aReplicaThatRestartedSinceItWasLastSeenCannotJoin() {
         long before = given.epoch(3);
         given.when(Given.registration(3, 99, null));
         given.when(new UnfenceNode(3, given.epoch(3)));
         int partitionEpoch = given.partition("t", 0).partitionEpoch();
 
         assertThat(reason(propose(1, 0, partitionEpoch, member(1), new IsrMember(3, before))))
-                .isEqualTo(Rejection.INELIGIBLE_REPLICA);
+                .isEqualTo(ErrorCode.INELIGIBLE_REPLICA);
         assertThat(propose(1, 0, partitionEpoch, member(1), member(3)).refused()).isNull();
     }
 
     @Test
-    void anIsrWithoutItsLeaderOrWithStrangersIsRefused() {
-        assertThat(reason(propose(1, 0, 0, 2, 3))).isEqualTo(Rejection.INVALID_REQUEST);
-        assertThat(reason(propose(1, 0, 0, 1, 1))).isEqualTo(Rejection.INVALID_REQUEST);
+    void anIsrWithoutItsLeaderOrWithNonReplicasIsRejected() {
+        assertThat(reason(propose(1, 0, 0, 2, 3))).isEqualTo(ErrorCode.INVALID_REQUEST);
+        assertThat(reason(propose(1, 0, 0, 1, 1))).isEqualTo(ErrorCode.INVALID_REQUEST);
         given.broker(4, null);
-        assertThat(reason(propose(1, 0, 0, 1, 4))).isEqualTo(Rejection.INVALID_REQUEST);
+        assertThat(reason(propose(1, 0, 0, 1, 4))).isEqualTo(ErrorCode.INVALID_REQUEST);
     }
 
     @Test
-    void eachPartitionIsDecidedByItselfAndOnce() {
+    void eachPartitionIsDecidedIndependentlyAndOnce() {
         var id = given.image.topic("t").id();
         var good = new IsrProposal(id, 0, 0, 0, List.of(member(1)));
         var missing = new IsrProposal(id, 7, 0, 0, List.of(member(1)));
@@ -101,9 +101,9 @@ class IsrAndConfigRulesTest {
                                                 1, given.epoch(1), List.of(missing, good, good))))
                         .outcomes();
 
-        assertThat(reason(outcomes.get(0))).isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(reason(outcomes.get(0))).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(outcomes.get(1).refused()).isNull();
-        assertThat(reason(outcomes.get(2))).isEqualTo(Rejection.INVALID_REQUEST);
+        assertThat(reason(outcomes.get(2))).isEqualTo(ErrorCode.INVALID_REQUEST);
     }
 
     @Test
@@ -126,18 +126,18 @@ class IsrAndConfigRulesTest {
     }
 
     @Test
-    void wordsAreAddedToListsAndTakenFromThem() {
+    void listElementsAreAppendedAndSubtracted() {
         var topic = ConfigResource.topic("t");
         alter(topic, false, edit("cleanup.policy", Operation.APPEND, "compact"));
         assertThat(given.image.configs(topic)).containsEntry("cleanup.policy", "delete,compact");
         alter(topic, false, edit("cleanup.policy", Operation.SUBTRACT, "delete"));
         assertThat(given.image.configs(topic)).containsEntry("cleanup.policy", "compact");
         assertThat(refusal(topic, edit("retention.ms", Operation.APPEND, "1")))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
     }
 
     @Test
-    void oneBadSettingRefusesAll() {
+    void oneInvalidSettingRejectsAll() {
         var topic = ConfigResource.topic("t");
 
         assertThat(
@@ -145,19 +145,19 @@ class IsrAndConfigRulesTest {
                                 topic,
                                 edit("retention.ms", Operation.SET, "5"),
                                 edit("segment.bytes", Operation.SET, "1")))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(given.image.configs(topic)).isEmpty();
     }
 
     @Test
-    void settingsNeedSomethingToBelongTo() {
+    void settingsNeedAnExistingResource() {
         var edit = edit("num.partitions", Operation.SET, "3");
         assertThat(refusal(ConfigResource.topic("none"), edit))
-                .isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+                .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(refusal(ConfigResource.broker(9), edit))
-                .isEqualTo(Rejection.BROKER_ID_NOT_REGISTERED);
+                .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
         assertThat(refusal(new ConfigResource(ConfigResource.Type.BROKER, "x"), edit))
-                .isEqualTo(Rejection.BROKER_ID_NOT_REGISTERED);
+                .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
         assertThat(alter(ConfigResource.broker(1), false, edit)).isEqualTo(new Accepted());
         assertThat(alter(ConfigResource.ALL_BROKERS, false, edit)).isEqualTo(new Accepted());
     }
@@ -166,7 +166,7 @@ class IsrAndConfigRulesTest {
         return given.when(new AlterConfigs(resource, List.of(edits), replaces));
     }
 
-    private Rejection refusal(ConfigResource resource, ConfigEdit... edits) {
+    private ErrorCode refusal(ConfigResource resource, ConfigEdit... edits) {
         return given.refusal(new AlterConfigs(resource, List.of(edits), false));
     }
 
@@ -198,7 +198,7 @@ class IsrAndConfigRulesTest {
         return new IsrMember(id, given.epoch(id));
     }
 
-    private static Rejection reason(IsrOutcome outcome) {
+    private static ErrorCode reason(IsrOutcome outcome) {
         assertThat(outcome.refused()).isNotNull();
         return outcome.refused().reason();
     }

@@ -8,7 +8,7 @@ import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Node 1 is the first of "a", "b", "c" and "d", node 2 of "e". */
+/** Node 1 is the preferred replica of "a", "b", "c" and "d", and node 2 of "e". */
 class LeaderBalanceTest {
 
     private static final List<String> OF_NODE_1 = List.of("a", "b", "c", "d");
@@ -21,12 +21,12 @@ class LeaderBalanceTest {
     }
 
     @Test
-    void nothingIsDueWhereFirstReplicasLead() {
+    void nothingIsDueIfPreferredReplicasLead() {
         assertThat(LeaderBalance.due(given.image, 0)).isEmpty();
     }
 
     @Test
-    void whatANodeLostByARestartIsDueAsSoonAsItIsInSync() {
+    void leadershipLostInARestartIsDueAsSoonAsTheNodeIsInSync() {
         restart(1);
         assertThat(LeaderBalance.due(given.image, 10)).as("it is behind").isEmpty();
         given.propose("a", 2, 1);
@@ -36,7 +36,7 @@ class LeaderBalanceTest {
     }
 
     @Test
-    void aShareThatIsTolerableIsLeftAlone() {
+    void anImbalanceWithinTheToleranceIsIgnored() {
         restart(1);
         OF_NODE_1.forEach(name -> given.propose(name, 2, 1));
         assertThat(LeaderBalance.due(given.image, 100)).isEmpty();
@@ -44,7 +44,7 @@ class LeaderBalanceTest {
     }
 
     @Test
-    void theShareIsCountedForEachBrokerByItself() {
+    void theImbalanceIsComputedPerBroker() {
         restart(2);
         given.propose("e", 1, 2);
         assertThat(LeaderBalance.due(given.image, 50))
@@ -53,7 +53,7 @@ class LeaderBalanceTest {
     }
 
     @Test
-    void aNodeThatIsDownIsGivenNothing() {
+    void aNodeThatIsDownIsNotElected() {
         given.when(new FenceNode(1, given.epoch(1)));
         assertThat(LeaderBalance.due(given.image, 0)).isEmpty();
     }

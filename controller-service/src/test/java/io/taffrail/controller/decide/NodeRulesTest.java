@@ -14,7 +14,7 @@ import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.Arrays;
@@ -37,7 +37,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void theSameProcessThatAsksAgainKeepsItsEpochAndWhatItLeads() {
+    void aRepeatedRegistrationKeepsItsEpochAndLeaderships() {
         Given given = Given.brokers(1).topic("t", List.of(List.of(1)));
         long epoch = given.epoch(1);
 
@@ -48,18 +48,18 @@ class NodeRulesTest {
     }
 
     @Test
-    void aSecondProcessIsRefusedWhileTheFirstIsAlive() {
+    void aSecondProcessIsRejectedWhileTheFirstIsAlive() {
         Given given = Given.cluster().broker(1_000, null);
         RegisterNode second = Given.registration(1_000, 77, null);
 
-        assertThat(given.refusal(second)).isEqualTo(Rejection.DUPLICATE_BROKER_REGISTRATION);
+        assertThat(given.refusal(second)).isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
 
         given.when(new FenceNode(1_000, given.epoch(1_000)));
         assertThat(given.when(second)).isInstanceOf(NodeAdmitted.class);
     }
 
     @Test
-    void aRestartOnTheSameDirectoryIsTakenAtOnce() {
+    void aRestartOnTheSameDirectoryIsAcceptedImmediately() {
         Given given = Given.brokers(2).topic("t", List.of(List.of(1, 2)));
         long before = given.epoch(1);
 
@@ -71,15 +71,15 @@ class NodeRulesTest {
         assertThat(given.partition("t", 0).isr()).containsExactly(2);
         assertThat(given.refusal(new UnfenceNode(1, before)))
                 .as("what the process before still sends")
-                .isEqualTo(Rejection.STALE_BROKER_EPOCH);
+                .isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
     }
 
     @Test
-    void dataOfAnotherClusterIsRefused() {
+    void dataOfAnotherClusterIsRejected() {
         Given given = Given.cluster();
         var stranger = new RegisterNode(1, "other", new UUID(0, 1), List.of(), null, List.of());
 
-        assertThat(given.refusal(stranger)).isEqualTo(Rejection.INCONSISTENT_CLUSTER_ID);
+        assertThat(given.refusal(stranger)).isEqualTo(ErrorCode.INCONSISTENT_CLUSTER_ID);
         var own =
                 new RegisterNode(
                         1, given.image.clusterId(), new UUID(0, 1), List.of(), null, List.of());
@@ -87,7 +87,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void whenALeaderGoesTheNextInSyncReplicaLeads() {
+    void whenALeaderIsFencedTheNextInSyncReplicaLeads() {
         Given given = Given.brokers(3).topic("t", List.of(List.of(1, 2, 3)));
 
         given.when(new FenceNode(1, given.epoch(1)));
@@ -100,7 +100,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void whenAFollowerGoesTheLeaderStaysAndKeepsItsEpoch() {
+    void whenAFollowerIsFencedTheLeaderStaysAndKeepsItsEpoch() {
         Given given = Given.brokers(2).topic("t", List.of(List.of(1, 2)));
 
         given.when(new FenceNode(2, given.epoch(2)));
@@ -111,7 +111,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void theLastInSyncReplicaAloneMayLeadWhenItIsBack() {
+    void onlyTheLastInSyncReplicaMayLeadWhenItReturns() {
         Given given = Given.brokers(2).topic("t", List.of(List.of(1, 2)));
         given.when(new FenceNode(2, given.epoch(2)));
         given.when(new FenceNode(1, given.epoch(1)));
@@ -129,7 +129,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void aNodeThatShutsDownInOrderHandsItsLeadershipsOver() {
+    void aControlledShutdownHandsOverAllLeaderships() {
         Given given = Given.brokers(2).topic("t", List.of(List.of(1, 2)));
 
         given.when(new BeginShutdown(1, given.epoch(1)));
@@ -151,7 +151,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void aNodeThatIsForgottenLeadsNothing() {
+    void anUnregisteredNodeLeadsNothing() {
         Given given = Given.brokers(2).topic("t", List.of(List.of(1, 2)));
 
         given.when(new UnregisterNode(1));
@@ -159,11 +159,11 @@ class NodeRulesTest {
         assertThat(given.image.node(1)).isNull();
         assertThat(given.partition("t", 0).leader()).isEqualTo(2);
         assertThat(given.refusal(new UnregisterNode(1)))
-                .isEqualTo(Rejection.BROKER_ID_NOT_REGISTERED);
+                .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
     }
 
     @Test
-    void noProducerIdIsGivenTwice() {
+    void noProducerIdIsAllocatedTwice() {
         Given given = Given.brokers(2);
 
         var first = (ProducerIds) given.when(new AllocateProducerIds(1, given.epoch(1)));
@@ -171,9 +171,9 @@ class NodeRulesTest {
 
         assertThat(second.first()).isEqualTo(first.first() + first.count());
         assertThat(given.refusal(new AllocateProducerIds(1, given.epoch(1) + 1)))
-                .isEqualTo(Rejection.STALE_BROKER_EPOCH);
+                .isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
         assertThat(given.refusal(new AllocateProducerIds(9, 1)))
-                .isEqualTo(Rejection.BROKER_ID_NOT_REGISTERED);
+                .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED);
     }
 
     @Test
@@ -188,14 +188,14 @@ class NodeRulesTest {
     }
 
     @Test
-    void aNodeThatDoesNotKnowTheClustersLevelIsRefused() {
+    void aNodeThatDoesNotSupportTheClustersLevelIsRejected() {
         Given given = Given.cluster();
         var older = new RulesLevels((short) 1, (short) 1);
         var newer = new RulesLevels((short) (FeatureRules.RULES_LEVEL_MAX + 1), (short) 9);
 
         for (RulesLevels levels : Arrays.asList(null, older, newer)) {
             var refused = (Refused) given.when(registration(levels));
-            assertThat(refused.rejected().reason()).isEqualTo(Rejection.UNSUPPORTED_VERSION);
+            assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
             assertThat(refused.rejected().message())
                     .contains("node 1 supports taffrail.rules")
                     .contains("the cluster is at level " + FeatureRules.RULES_LEVEL_MAX);
@@ -217,15 +217,15 @@ class NodeRulesTest {
     }
 
     @Test
-    void onlyFeaturesAndLevelsThatThisBuildKnowsAreFinalized() {
+    void onlySupportedFeaturesAndLevelsAreFinalized() {
         Given given = Given.cluster();
 
         assertThat(given.refusal(new UpdateFeature("other", (short) 1, false)))
-                .isEqualTo(Rejection.INVALID_UPDATE_VERSION);
+                .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(given.refusal(new UpdateFeature(FeatureRules.RULES, (short) 99, false)))
-                .isEqualTo(Rejection.INVALID_UPDATE_VERSION);
+                .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(given.refusal(new UpdateFeature(FeatureRules.RULES, (short) 0, true)))
-                .isEqualTo(Rejection.INVALID_UPDATE_VERSION);
+                .isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(given.when(new UpdateFeature(FeatureRules.RULES, (short) 7, false)))
                 .isEqualTo(new Accepted());
     }

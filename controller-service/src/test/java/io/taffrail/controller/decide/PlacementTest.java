@@ -29,7 +29,7 @@ class PlacementTest {
     }
 
     @Test
-    void noReplicaIsNamedTwiceAndTheNumberIsRight() {
+    void replicasAreDistinctAndMatchTheReplicationFactor() {
         for (int brokers = 1; brokers <= 7; brokers++) {
             for (int racks = 1; racks <= brokers; racks++) {
                 for (int replicas = 1; replicas <= brokers; replicas++) {
@@ -43,7 +43,7 @@ class PlacementTest {
     }
 
     @Test
-    void replicasStandInAsManyRacksAsThereAre() {
+    void replicasSpanAsManyRacksAsPossible() {
         for (int racks = 2; racks <= 4; racks++) {
             List<NodeImage> brokers = brokers(9, racks);
             Map<Integer, String> rackOf =

@@ -12,7 +12,7 @@ import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.ReassignPartitions;
 import io.taffrail.controller.command.ControllerCommand.Reassignment;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Other replicas for a partition of nodes 1 and 2, among five nodes (KIP-455). */
+/** Reassignments of a partition on nodes 1 and 2, in a cluster of five nodes (KIP-455). */
 class ReassignmentRulesTest {
 
     private static final PartitionName T = new PartitionName("t", 0);
@@ -28,7 +28,7 @@ class ReassignmentRulesTest {
     private final Given given = Given.brokers(5).topic("t", List.of(List.of(1, 2)));
 
     @Test
-    void aPartitionFirstHasTheReplicasOfBothSides() {
+    void aPartitionFirstHasBothTheOldAndTheNewReplicas() {
         move(3, 4);
         assertThat(partition().replicas()).containsExactly(3, 4, 1, 2);
         assertThat(partition().addingReplicas()).containsExactly(3, 4);
@@ -41,7 +41,7 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void theOldReplicasGoInTheDecisionThatBringsTheLastNewOneInSync() {
+    void theOldReplicasAreRemovedWhenTheLastNewOneJoinsTheIsr() {
         move(3, 4);
         given.propose("t", 1, 2, 3);
         assertThat(partition().isReassigning()).isTrue();
@@ -61,7 +61,7 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void aLeaderThatStaysIsInANewEpochWhenAnotherReplicaIsLetGo() {
+    void aRemainingLeaderGetsANewEpochWhenAnotherReplicaIsRemoved() {
         move(1, 3);
         given.propose("t", 1, 2, 3);
         assertThat(partition().replicas()).containsExactly(1, 3);
@@ -82,7 +82,7 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void anotherOrderOfTheSameReplicasHoldsAtOnce() {
+    void reorderingTheReplicasCompletesImmediately() {
         move(2, 1);
         assertThat(partition().replicas()).containsExactly(2, 1);
         assertThat(partition().leader()).isEqualTo(1);
@@ -94,7 +94,7 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void fewerReplicasThatAreInSyncHoldAtOnce() {
+    void shrinkingToInSyncReplicasCompletesImmediately() {
         move(2);
         assertThat(partition().replicas()).containsExactly(2);
         assertThat(partition().isr()).containsExactly(2);
@@ -112,7 +112,7 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void whatIsCancelledGoesBack() {
+    void aCancellationRestoresTheOldReplicas() {
         move(3, 4);
         given.propose("t", 1, 2, 3);
         assertThat(ask(null)).isNull();
@@ -134,24 +134,24 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void aCancelThatWouldLoseWhatWasAcknowledgedIsRefused() {
+    void aCancellationThatWouldLoseAcknowledgedRecordsIsRejected() {
         move(3, 4);
         given.propose("t", 1, 2, 3);
         fence(1);
         fence(2);
         assertThat(partition().isr()).containsExactly(3);
         PartitionImage before = partition();
-        assertThat(ask(null)).isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+        assertThat(ask(null)).isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         assertThat(partition()).isEqualTo(before);
     }
 
     @Test
-    void nothingCanBeCancelledWhereNothingIsUnderWay() {
-        assertThat(ask(null)).isEqualTo(Rejection.NO_REASSIGNMENT_IN_PROGRESS);
+    void aCancellationWithoutAReassignmentIsRejected() {
+        assertThat(ask(null)).isEqualTo(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS);
     }
 
     @Test
-    void aSecondRequestTakesThePlaceOfTheFirst() {
+    void aSecondRequestReplacesTheFirst() {
         move(3, 4);
         given.propose("t", 1, 2, 3);
         move(4, 5);
@@ -164,19 +164,19 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void replicasThatCannotBeAreRefused() {
-        assertThat(ask(List.of())).isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
-        assertThat(ask(List.of(1, 1))).isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
-        assertThat(ask(List.of(1, 9))).isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+    void invalidReplicasAreRejected() {
+        assertThat(ask(List.of())).isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+        assertThat(ask(List.of(1, 1))).isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+        assertThat(ask(List.of(1, 9))).isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         fence(3);
         assertThat(ask(List.of(3)))
                 .as("nobody of them is alive")
-                .isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+                .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         assertThat(given.lastEvents).isEmpty();
     }
 
     @Test
-    void partitionsThatAreNotThereOrNamedTwiceAreSaidSo() {
+    void unknownAndDuplicatePartitionsAreReported() {
         var none = new Reassignment(new PartitionName("none", 0), List.of(1));
         var one = new Reassignment(T, List.of(2, 1));
         var reply =
@@ -185,15 +185,15 @@ class ReassignmentRulesTest {
         assertThat(reply.outcomes())
                 .extracting(o -> o.refused() == null ? null : o.refused().reason())
                 .containsExactly(
-                        Rejection.UNKNOWN_TOPIC_OR_PARTITION, null, Rejection.INVALID_REQUEST);
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null, ErrorCode.INVALID_REQUEST);
     }
 
     @Test
-    void theNumberOfReplicasStaysWhenItMustNotChange() {
+    void theReplicationFactorCannotChangeUnlessAllowed() {
         var wish = new Reassignment(T, List.of(1, 2, 3));
         var reply = (PartitionOutcomes) given.when(new ReassignPartitions(false, List.of(wish)));
         assertThat(reply.outcomes().getFirst().refused().reason())
-                .isEqualTo(Rejection.INVALID_REPLICATION_FACTOR);
+                .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
         move(3, 4);
         reply =
                 (PartitionOutcomes)
@@ -229,8 +229,8 @@ class ReassignmentRulesTest {
         assertThat(ask(Arrays.asList(target))).isNull();
     }
 
-    /** The reason of the refusal, or null when it was taken. */
-    private Rejection ask(List<Integer> target) {
+    /** The reason for the rejection, or null if the request was accepted. */
+    private ErrorCode ask(List<Integer> target) {
         var reply =
                 (PartitionOutcomes)
                         given.when(

@@ -14,7 +14,7 @@ import io.taffrail.controller.command.ControllerCommand.UnregisterNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.config.RebalanceConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -85,7 +85,7 @@ class RebalanceRulesTest {
         given.when(new UnregisterNode(3));
 
         assertThat(given.refusal(Given.registration(3, 71, null)))
-                .isEqualTo(Rejection.POLICY_VIOLATION);
+                .isEqualTo(ErrorCode.POLICY_VIOLATION);
         given.when(
                 new RegisterNode(3, "", new UUID(1, 1), List.of(), null, List.of(new UUID(9, 9))));
 
@@ -106,14 +106,14 @@ class RebalanceRulesTest {
                         given.refusal(
                                 new AlterConfigs(
                                         ConfigResource.ALL_BROKERS, List.of(delete), false)))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(
                         given.refusal(
                                 set(
                                         ConfigResource.ALL_BROKERS,
                                         RebalanceConfigs.MEMBERS,
                                         members + "0")))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(given.when(new UpdateFeature(RulesLevels.FEATURE, (short) 5, true)).toString())
                 .contains("nodes [1, 2] have joined each other");
         given.when(new AlterConfigs(ConfigResource.ALL_BROKERS, List.of(), true));
@@ -145,6 +145,6 @@ class RebalanceRulesTest {
         given.when(new UpdateFeature(RulesLevels.FEATURE, (short) 5, true));
 
         assertThat(given.image.configs(ConfigResource.ALL_BROKERS)).isEmpty();
-        assertThat(given.refusal(throttle)).isEqualTo(Rejection.UNSUPPORTED_VERSION);
+        assertThat(given.refusal(throttle)).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 }

@@ -13,7 +13,7 @@ import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.ReportReplicas;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ImageCodec;
 import io.taffrail.kernel.metadata.LogReport;
 import io.taffrail.kernel.metadata.LogReport.Condition;
@@ -103,7 +103,7 @@ class ReplicaReportRulesTest {
     }
 
     @Test
-    void whereEveryReplicaLacksCommittedRecordsOnlyAnUncleanElectionHelpsAndTakesTheLongest() {
+    void ifEveryReplicaLacksCommittedRecordsOnlyAnUncleanElectionElectsTheLongest() {
         restartAll();
         report(1, Condition.INCOMPLETE, 0, 70);
         List.of(2, 3).forEach(this::start);
@@ -273,7 +273,7 @@ class ReplicaReportRulesTest {
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 5, true));
 
         assertThat(given.refusal(reportOf(2, Condition.INCOMPLETE, 0, 0, 0)))
-                .isEqualTo(Rejection.UNSUPPORTED_VERSION);
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         assertThat(
                         ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image)))
                                 .recovery()

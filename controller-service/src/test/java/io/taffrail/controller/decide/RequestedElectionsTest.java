@@ -8,14 +8,16 @@ import io.taffrail.controller.command.ControllerCommand.ElectLeaders;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.PartitionName;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Elections on request: two replicas each, and node 1 is the first of "t". */
+/**
+ * Requested elections. Each partition has two replicas, and node 1 is the preferred replica of "t".
+ */
 class RequestedElectionsTest {
 
     private static final PartitionName T = new PartitionName("t", 0);
@@ -24,7 +26,7 @@ class RequestedElectionsTest {
             Given.brokers(3).topic("t", List.of(List.of(1, 2))).topic("u", List.of(List.of(2, 3)));
 
     @Test
-    void theFirstReplicaLeadsAgainWhenItIsInSync() {
+    void thePreferredReplicaLeadsAgainWhenItIsInSync() {
         leadBy2();
         int epoch = partition().leaderEpoch();
 
@@ -37,33 +39,33 @@ class RequestedElectionsTest {
     }
 
     @Test
-    void aFirstReplicaThatLeadsAlreadyNeedsNoElection() {
-        assertThat(reasonOf(elect(false, T))).isEqualTo(Rejection.ELECTION_NOT_NEEDED);
+    void aPreferredReplicaThatAlreadyLeadsNeedsNoElection() {
+        assertThat(reasonOf(elect(false, T))).isEqualTo(ErrorCode.ELECTION_NOT_NEEDED);
         assertThat(given.lastEvents).isEmpty();
     }
 
     @Test
-    void aFirstReplicaThatIsNotInSyncIsNotElected() {
+    void aPreferredReplicaThatIsNotInSyncIsNotElected() {
         fence(1);
-        assertThat(reasonOf(elect(false, T))).isEqualTo(Rejection.PREFERRED_LEADER_NOT_AVAILABLE);
+        assertThat(reasonOf(elect(false, T))).isEqualTo(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
         unfence(1);
         assertThat(reasonOf(elect(false, T)))
                 .as("alive, but behind")
-                .isEqualTo(Rejection.PREFERRED_LEADER_NOT_AVAILABLE);
+                .isEqualTo(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
         assertThat(partition().leader()).isEqualTo(2);
     }
 
     @Test
-    void aPartitionThatIsNotThereIsSaidSo() {
+    void anUnknownPartitionIsReported() {
         var none = new PartitionName("none", 0);
         var beyond = new PartitionName("t", 7);
         assertThat(elect(false, none, beyond))
                 .extracting(outcome -> outcome.refused().reason())
-                .containsOnly(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+                .containsOnly(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     @Test
-    void whereAllAreAskedForOnlyThoseThatNeedItAreAnswered() {
+    void aRequestForAllPartitionsReportsOnlyThoseThatNeedAnElection() {
         leadBy2();
         var reply = (PartitionOutcomes) given.when(new ElectLeaders(false, null));
         assertThat(reply.outcomes()).containsExactly(new PartitionOutcome(T, null));
@@ -78,7 +80,7 @@ class RequestedElectionsTest {
     }
 
     @Test
-    void anUncleanElectionTakesWhoeverIsAlive() {
+    void anUncleanElectionTakesAnyActiveReplica() {
         fence(1);
         fence(2);
         unfence(1);
@@ -92,16 +94,16 @@ class RequestedElectionsTest {
     }
 
     @Test
-    void anUncleanElectionIsNotNeededWhereSomebodyLeads() {
+    void anUncleanElectionIsNotNeededIfThereIsALeader() {
         leadBy2();
-        assertThat(reasonOf(elect(true, T))).isEqualTo(Rejection.ELECTION_NOT_NEEDED);
+        assertThat(reasonOf(elect(true, T))).isEqualTo(ErrorCode.ELECTION_NOT_NEEDED);
     }
 
     @Test
-    void anUncleanElectionFailsWhereNobodyIsAlive() {
+    void anUncleanElectionFailsIfNoReplicaIsActive() {
         fence(1);
         fence(2);
-        assertThat(reasonOf(elect(true, T))).isEqualTo(Rejection.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+        assertThat(reasonOf(elect(true, T))).isEqualTo(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         assertThat(given.lastEvents).isEmpty();
     }
 
@@ -117,7 +119,7 @@ class RequestedElectionsTest {
                 .outcomes();
     }
 
-    private static Rejection reasonOf(List<PartitionOutcome> outcomes) {
+    private static ErrorCode reasonOf(List<PartitionOutcome> outcomes) {
         assertThat(outcomes).hasSize(1);
         return outcomes.getFirst().refused().reason();
     }

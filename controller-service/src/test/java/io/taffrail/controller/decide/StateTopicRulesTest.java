@@ -14,7 +14,7 @@ import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -46,7 +46,7 @@ class StateTopicRulesTest {
                                     assertThat(refused.rejected().message())
                                             .contains(name, "instead"));
             assertThat(given.refusal(new CreatePartitions(name, 9, List.of())))
-                    .isEqualTo(Rejection.INVALID_TOPIC_EXCEPTION);
+                    .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
     }
 
@@ -67,7 +67,7 @@ class StateTopicRulesTest {
     void anUnsafeOverrideIsRejectedWithTheValueAndTheRemedy(
             String topic, String name, String value, String remedy) {
         assertThat(given.refusal(new CreateTopic(topic, 1, 1, List.of(), Map.of(name, value))))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
         given.topic(topic, List.of(List.of(1)));
 
         assertThat(given.when(set(ConfigResource.topic(topic), name, value)))
@@ -84,7 +84,7 @@ class StateTopicRulesTest {
         var resource = ConfigResource.topic(OFFSETS);
         var append = new ConfigEdit("cleanup.policy", Operation.APPEND, "delete");
         assertThat(given.refusal(new AlterConfigs(resource, List.of(append), false)))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
 
         assertThat(given.when(new AlterConfigs(resource, List.of(), true)))
                 .isEqualTo(new Accepted());
@@ -94,7 +94,7 @@ class StateTopicRulesTest {
     @Test
     void theRegistryHasOnePartition() {
         assertThat(given.refusal(new CreateTopic("_schemas", 6, 1, List.of(), Map.of())))
-                .isEqualTo(Rejection.INVALID_PARTITIONS);
+                .isEqualTo(ErrorCode.INVALID_PARTITIONS);
     }
 
     @ParameterizedTest

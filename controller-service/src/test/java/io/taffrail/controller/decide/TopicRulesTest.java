@@ -10,7 +10,7 @@ import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.DeleteTopic;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.UpdateFeature;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +46,12 @@ class TopicRulesTest {
         UUID id = given.image.topic("orders").id();
 
         assertThat(given.refusal(topic("orders", 1, 1, Map.of())))
-                .isEqualTo(Rejection.TOPIC_ALREADY_EXISTS);
+                .isEqualTo(ErrorCode.TOPIC_ALREADY_EXISTS);
         assertThat(given.image.topic("orders").id()).isEqualTo(id);
     }
 
     @Test
-    void aTopicThatIsCreatedAgainHasAnotherId() {
+    void aRecreatedTopicHasAnotherId() {
         Given given = Given.brokers(1);
         given.when(topic("orders", 1, 1, Map.of()));
         UUID first = given.image.topic("orders").id();
@@ -62,11 +62,11 @@ class TopicRulesTest {
         assertThat(given.image.topic("orders").id()).isNotEqualTo(first);
         assertThat(given.refusal(new DeleteTopic(first)))
                 .as("a delayed retry of the deletion does not hit the new topic")
-                .isEqualTo(Rejection.UNKNOWN_TOPIC_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
     }
 
     @Test
-    void theCanarysTopicIsInternalFromItsLevelOn() {
+    void theCanaryTopicIsInternalFromItsFeatureLevelOn() {
         Given given = Given.brokers(1);
         given.when(new UpdateFeature(FeatureRules.RULES, (short) 3, true));
         given.when(topic("__canary", 1, 1, Map.of()));
@@ -80,32 +80,32 @@ class TopicRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "..", "a b", "a/b", "naïve"})
-    void aNameThatCannotBeADirectoryIsRefused(String name) {
+    void aNameThatCannotBeADirectoryIsRejected(String name) {
         assertThat(Given.brokers(1).refusal(topic(name, 1, 1, Map.of())))
-                .isEqualTo(Rejection.INVALID_TOPIC_EXCEPTION);
+                .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
     }
 
     @Test
-    void namesThatDifferInDotsAndUnderscoresOnlyAreRefused() {
+    void namesThatDifferOnlyInDotsAndUnderscoresAreRejected() {
         Given given = Given.brokers(1);
         given.when(topic("a.b", 1, 1, Map.of()));
 
         assertThat(given.refusal(topic("a_b", 1, 1, Map.of())))
-                .isEqualTo(Rejection.INVALID_TOPIC_EXCEPTION);
+                .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
     }
 
     @Test
-    void numbersOutOfBoundsAreRefusedWithTheBound() {
+    void numbersOutOfRangeAreRejectedWithTheLimit() {
         Given given = Given.brokers(2);
 
         assertThat(given.refusal(topic("t", 0, 1, Map.of())))
-                .isEqualTo(Rejection.INVALID_PARTITIONS);
+                .isEqualTo(ErrorCode.INVALID_PARTITIONS);
         assertThat(given.refusal(topic("t", 10_001, 1, Map.of())))
-                .isEqualTo(Rejection.INVALID_PARTITIONS);
+                .isEqualTo(ErrorCode.INVALID_PARTITIONS);
         assertThat(given.refusal(topic("t", 1, 0, Map.of())))
-                .isEqualTo(Rejection.INVALID_REPLICATION_FACTOR);
+                .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
         assertThat(given.refusal(topic("t", 1, 3, Map.of())))
-                .isEqualTo(Rejection.INVALID_REPLICATION_FACTOR);
+                .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
         var refused = (Refused) given.when(topic("t", 1, 3, Map.of()));
         assertThat(refused.rejected().message())
                 .isEqualTo(
@@ -113,9 +113,9 @@ class TopicRulesTest {
     }
 
     @Test
-    void withoutALivingBrokerThereIsNoTopic() {
+    void creatingATopicRequiresAnActiveBroker() {
         assertThat(Given.cluster().refusal(topic("t", 1, 1, Map.of())))
-                .isEqualTo(Rejection.INVALID_REPLICATION_FACTOR);
+                .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
     }
 
     @Test
@@ -123,13 +123,13 @@ class TopicRulesTest {
         Given given = Given.cluster().broker(1_000, null);
 
         assertThat(given.refusal(topic("t", 1, 1, Map.of())))
-                .isEqualTo(Rejection.INVALID_REPLICATION_FACTOR);
+                .isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
         assertThat(given.refusal(assigned("t", List.of(List.of(1_000)))))
-                .isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+                .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
     @Test
-    void aBrokerThatIsAwayGetsReplicasButLeadsNothing() {
+    void aFencedBrokerGetsReplicasButLeadsNothing() {
         Given given = Given.brokers(3);
         given.when(new FenceNode(2, given.epoch(2)));
 
@@ -144,7 +144,7 @@ class TopicRulesTest {
     }
 
     @Test
-    void anAssignmentIsTakenAsItIs() {
+    void anExplicitAssignmentIsUsedUnchanged() {
         Given given = Given.brokers(3);
 
         given.when(assigned("t", List.of(List.of(3, 1), List.of(2, 3))));
@@ -155,30 +155,30 @@ class TopicRulesTest {
     }
 
     @Test
-    void anAssignmentThatMakesNoSenseIsRefused() {
+    void anInvalidAssignmentIsRejected() {
         Given given = Given.brokers(2);
 
         assertThat(given.refusal(assigned("t", List.of(List.of(1, 1)))))
-                .isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+                .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         assertThat(given.refusal(assigned("t", List.of(List.of(9)))))
-                .isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+                .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         assertThat(given.refusal(assigned("t", List.of(List.of(1), List.of(1, 2)))))
-                .isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+                .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         assertThat(given.refusal(assigned("t", List.of(List.of()))))
-                .isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+                .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
     @Test
-    void aSettingThatCannotBeKeepsTheTopicFromBeingMade() {
+    void anInvalidSettingPreventsTheCreation() {
         Given given = Given.brokers(1);
 
         assertThat(given.refusal(topic("t", 1, 1, Map.of("segment.bytes", "512"))))
-                .isEqualTo(Rejection.INVALID_CONFIG);
+                .isEqualTo(ErrorCode.INVALID_CONFIG);
         assertThat(given.image.topic("t")).isNull();
     }
 
     @Test
-    void theStateOfGroupsIsInternal() {
+    void theOffsetsTopicIsInternal() {
         Given given = Given.brokers(1);
         given.when(topic("__consumer_offsets", 1, 1, Map.of()));
 
@@ -186,18 +186,18 @@ class TopicRulesTest {
     }
 
     @Test
-    void theStateOfGroupsStaysAndKeepsItsShards() {
+    void theOffsetsTopicCannotBeDeletedOrRepartitioned() {
         Given given = Given.brokers(1);
         given.when(topic("__consumer_offsets", 2, 1, Map.of()));
 
         assertThat(given.refusal(new CreatePartitions("__consumer_offsets", 5, List.of())))
-                .isEqualTo(Rejection.INVALID_TOPIC_EXCEPTION);
+                .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
         assertThat(given.refusal(new DeleteTopic(given.image.topic("__consumer_offsets").id())))
-                .isEqualTo(Rejection.INVALID_TOPIC_EXCEPTION);
+                .isEqualTo(ErrorCode.INVALID_TOPIC_EXCEPTION);
     }
 
     @Test
-    void partitionsAreAddedAndNeverTakenAway() {
+    void partitionsAreAddedAndNeverRemoved() {
         Given given = Given.brokers(2);
         given.when(topic("t", 2, 2, Map.of()));
 
@@ -206,15 +206,15 @@ class TopicRulesTest {
         assertThat(given.image.topic("t").partitions()).hasSize(5);
         assertThat(given.partition("t", 4).replicas()).hasSize(2);
         assertThat(given.refusal(new CreatePartitions("t", 5, List.of())))
-                .isEqualTo(Rejection.INVALID_PARTITIONS);
+                .isEqualTo(ErrorCode.INVALID_PARTITIONS);
         assertThat(given.refusal(new CreatePartitions("t", 4, List.of())))
-                .isEqualTo(Rejection.INVALID_PARTITIONS);
+                .isEqualTo(ErrorCode.INVALID_PARTITIONS);
         assertThat(given.refusal(new CreatePartitions("t", 10_001, List.of())))
-                .isEqualTo(Rejection.INVALID_PARTITIONS);
+                .isEqualTo(ErrorCode.INVALID_PARTITIONS);
         assertThat(given.refusal(new CreatePartitions("none", 2, List.of())))
-                .isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+                .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(given.refusal(new CreatePartitions("t", 7, List.of(List.of(1, 2)))))
-                .isEqualTo(Rejection.INVALID_REPLICA_ASSIGNMENT);
+                .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
     }
 
     private static CreateTopic topic(

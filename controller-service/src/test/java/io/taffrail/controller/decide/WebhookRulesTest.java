@@ -13,7 +13,7 @@ import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.AlertConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.ImageCodec;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -56,8 +56,8 @@ class WebhookRulesTest {
 
         assertThat(given.when(put(second, first))).isEqualTo(new Accepted());
         assertThat(given.refusal(put(webhook("billing", 3), first)))
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
-        assertThat(given.refusal(put(first, null))).isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(given.refusal(put(first, null))).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(
                         ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(given.image)))
                                 .access()
@@ -70,20 +70,20 @@ class WebhookRulesTest {
     void theLevelIsLoweredOnlyWithoutWebhooksAndThenAllowsNone() {
         var lower = new UpdateFeature(FeatureRules.RULES, (short) 5, true);
         given.when(put(first, null));
-        assertThat(given.refusal(lower)).isEqualTo(Rejection.INVALID_UPDATE_VERSION);
+        assertThat(given.refusal(lower)).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
 
         given.when(new ChangeAccess(new ChangeWebhook(first.id(), null, first.revision())));
 
         assertThat(given.when(lower)).isEqualTo(new Accepted());
-        assertThat(given.refusal(put(first, null))).isEqualTo(Rejection.UNSUPPORTED_VERSION);
+        assertThat(given.refusal(put(first, null))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
     }
 
     @Test
     void lagThresholdsAndUnderscoreHostsNeedLevel7() {
         var lower = new UpdateFeature(FeatureRules.RULES, (short) 6, true);
         MetadataImage empty = given.image;
-        assertThat(given.refusal(thresholds("a=5s"))).isEqualTo(Rejection.INVALID_CONFIG);
-        assertThat(given.refusal(thresholds("a=1,a=2"))).isEqualTo(Rejection.INVALID_CONFIG);
+        assertThat(given.refusal(thresholds("a=5s"))).isEqualTo(ErrorCode.INVALID_CONFIG);
+        assertThat(given.refusal(thresholds("a=1,a=2"))).isEqualTo(ErrorCode.INVALID_CONFIG);
         given.when(thresholds("a=b=1, *=2"));
         assertThat(AlertConfigs.lagMs(EffectiveConfigs.ofCluster(given.image)))
                 .isEqualTo(Map.of("a=b", 1L, "*", 2L));
@@ -121,7 +121,7 @@ class WebhookRulesTest {
             given.when(put(webhook("w" + i, 1), null));
         }
 
-        assertThat(given.refusal(put(first, null))).isEqualTo(Rejection.POLICY_VIOLATION);
+        assertThat(given.refusal(put(first, null))).isEqualTo(ErrorCode.POLICY_VIOLATION);
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.taffrail.controller.command.ControllerCommand.BeginShutdown;
 import io.taffrail.controller.command.ControllerCommand.FenceNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
 import io.taffrail.controller.liveness.Heartbeats.Heartbeat;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeUnfenced;
@@ -51,7 +51,7 @@ class HeartbeatsTest {
 
         heartbeats.heard(1, EPOCH, "connection", 100);
         assertThat(heartbeats.objection(alive, clone, -1, 500).orElseThrow().rejected().reason())
-                .isEqualTo(Rejection.DUPLICATE_BROKER_REGISTRATION);
+                .isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
         assertThat(heartbeats.objection(alive, clone, -1, 2_100))
                 .as("after a power loss")
                 .isEmpty();
@@ -63,7 +63,7 @@ class HeartbeatsTest {
                                 .orElseThrow()
                                 .rejected()
                                 .reason())
-                .isEqualTo(Rejection.STALE_BROKER_EPOCH);
+                .isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
     }
 
     @Test
@@ -79,7 +79,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void aNodeMayAskToBeLeftOutOrToLeave() {
+    void aNodeMayRequestFencingOrShutdown() {
         assertThat(Heartbeats.wish(alive, new Heartbeat(1, EPOCH, 9, true, false)))
                 .contains(new FenceNode(1, EPOCH));
         assertThat(Heartbeats.wish(alive, new Heartbeat(1, EPOCH, 9, false, true)))
@@ -88,14 +88,14 @@ class HeartbeatsTest {
     }
 
     @Test
-    void whatAnEarlierRegistrationSaysCountsForNothing() {
+    void heartbeatsOfAnEarlierRegistrationAreIgnored() {
         assertThat(Heartbeats.wish(fenced, new Heartbeat(1, EPOCH - 1, 9, false, false))).isEmpty();
         heartbeats.heard(1, EPOCH - 1, "connection", 1_000);
         assertThat(heartbeats.overdue(alive, 1_001)).contains(new FenceNode(1, EPOCH));
     }
 
     @Test
-    void aNodeThatIsSilentForTheSessionIsFencedAndNotBefore() {
+    void aSilentNodeIsFencedAfterTheSessionTimeoutAndNotBefore() {
         heartbeats.heard(1, EPOCH, "connection", 1_000);
 
         assertThat(heartbeats.overdue(alive, 2_999)).isEmpty();
@@ -108,7 +108,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void aConnectionThatClosesIsAsGoodAsATimeout() {
+    void aClosedConnectionCountsAsATimeout() {
         heartbeats.heard(1, EPOCH, "connection", 1_000);
 
         assertThat(heartbeats.closed(alive, 1, "connection", 1_200))
@@ -116,7 +116,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void anOldConnectionThatClosesLateKillsNobody() {
+    void anOldConnectionThatClosesLateFencesNoNode() {
         assertThat(heartbeats.heard(1, EPOCH, "old", 1_000)).isTrue();
         assertThat(heartbeats.heard(1, EPOCH, "old", 1_100)).isFalse();
         assertThat(heartbeats.heard(1, EPOCH, "new", 1_200)).isTrue();
@@ -137,7 +137,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void aNewLeaderGivesEverybodyAFullSession() {
+    void aNewLeaderGivesEveryNodeAFullSession() {
         heartbeats.begin(alive, 50_000);
 
         assertThat(heartbeats.overdue(alive, 51_999)).isEmpty();

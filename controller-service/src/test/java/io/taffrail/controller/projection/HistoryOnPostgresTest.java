@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The same questions, asked of PostgreSQL. */
+/** Runs the same queries against PostgreSQL. */
 @Tag("system")
 class HistoryOnPostgresTest extends HistoryTableTest {
 
@@ -29,13 +29,13 @@ class HistoryOnPostgresTest extends HistoryTableTest {
     @Override
     HikariDataSource open() {
         HikariDataSource source = ProjectionDatabase.open(SERVER.url(), SERVER.user(), "", 2);
-        // The server outlives a test, and its tables do.
+        // The server and its tables outlive a test.
         new ProjectionTables(new JdbcTemplate(source)).clear();
         return source;
     }
 
     @Test
-    void whatTheLogDecidesIsWrittenThere() throws Exception {
+    void metadataChangesAreWrittenToPostgres() throws Exception {
         try (HikariDataSource source = open();
                 var log = new LocalMetadataLog(Clock.system(), 1)) {
             List<Change> changes = new ArrayList<>();

@@ -57,7 +57,7 @@ class HistoryTableTest {
     }
 
     @Test
-    void aPageGoesOnBeforeAnIdAndNewLinesAreAfterOne() {
+    void linesArePagedBeforeAnIdAndPolledAfterOne() {
         assertThat(ids(query(4, -1, null, null, 0, Long.MAX_VALUE))).containsExactly(3L, 2L, 1L);
         assertThat(ids(HistoryQuery.newest(10).after(2))).containsExactly(4L, 3L);
     }

@@ -20,7 +20,7 @@ class HistoryTest {
     private static final UUID TOPIC = new UUID(1, 2);
 
     @Test
-    void anotherCoordinatorIsToldWithTheGatewayBeforeAndAfter() {
+    void aCoordinatorChangeRecordsTheOldAndNewGateway() {
         PartitionImage shard =
                 PartitionImage.created(0, List.of(1), List.of(1)).withCoordinator(1000);
         MetadataImage before =

@@ -100,7 +100,7 @@ class ProjectionTest {
     }
 
     @Test
-    void historyTellsWhoDidWhatFromWhatToWhat() {
+    void theHistoryRecordsTheAuthorAndTheOldAndNewValues() {
         ask(new CreateTopic("orders", 1, 1, List.of(), Map.of("retention.ms", "5")));
         log.propose(
                 new AlterConfigs(
@@ -134,7 +134,7 @@ class ProjectionTest {
     }
 
     @Test
-    void historyTellsWhereReplicasGoAndWhichBrokerIsDrained() {
+    void theHistoryRecordsReassignmentsAndDrains() {
         ask(new CreateTopic("orders", 1, 1, List.of(), Map.of()));
         log.propose(
                 new RegisterNode(
@@ -174,7 +174,7 @@ class ProjectionTest {
     }
 
     @Test
-    void whatIsToldAgainIsNotWrittenAgain() {
+    void aReplayedEntryIsNotWrittenAgain() {
         ask(new CreateTopic("orders", 2, 1, List.of(), Map.of()));
         writer.write(recorder.changes, 0);
         long before = count("select count(*) from history_event");
@@ -189,7 +189,7 @@ class ProjectionTest {
     }
 
     @Test
-    void anImageAloneFillsTheTablesAndTheHistorySaysThatItHasAGap() {
+    void anImageAloneFillsTheTablesAndTheHistoryRecordsAGap() {
         ask(new CreateTopic("orders", 4, 1, List.of(), Map.of()));
 
         writer.write(List.of(new Change.Replaced(log.image())), 77);
@@ -200,7 +200,7 @@ class ProjectionTest {
     }
 
     @Test
-    void whatTheDatabaseHasLostIsReplacedByTheImageAndLeavesAGapInTheHistory() {
+    void lostRowsAreRestoredFromTheImageAndLeaveAGapInTheHistory() {
         writer.write(recorder.changes, 0);
         long keptIndex = log.image().appliedIndex();
         ask(new CreateTopic("lost", 1, 1, List.of(), Map.of()));
@@ -222,7 +222,7 @@ class ProjectionTest {
     }
 
     @Test
-    void tablesThatTheDatabaseHasLostAreMadeAgainAfterTheWriteThatMissedThem() {
+    void lostTablesAreRecreatedAfterAFailedWrite() {
         ask(new CreateTopic("orders", 2, 1, List.of(), Map.of()));
         writer.write(recorder.changes, 0);
         jdbc.execute("drop all objects");
@@ -290,7 +290,7 @@ class ProjectionTest {
     }
 
     @Test
-    void theOldestHistoryGoesFirst() {
+    void theOldestHistoryIsDeletedFirst() {
         ProjectionWriter small = ProjectionDatabase.writer(source, 5);
         for (int i = 0; i < 10; i++) {
             ask(new CreateTopic("t" + i, 1, 1, List.of(), Map.of()));

@@ -16,7 +16,7 @@ class AppliedStateTest {
     private static final short NEWER = (short) (RulesLevels.SUPPORTED.max() + 1);
 
     @Test
-    void metadataOfANewerVersionAreNotDecidedBy() {
+    void metadataOfANewerVersionIsNotUsedForDecisions() {
         var stamp = new CommandStamp(1, 1, "test");
         assertThatThrownBy(() ->
                         new AppliedState()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A controller that was away until what it lacks had been purged from the log. */
+/** A controller that was down until the entries that it lacks had been purged from the log. */
 @Tag("slow")
 class AwayForLongTest {
 
@@ -28,7 +28,7 @@ class AwayForLongTest {
     @TempDir Path directory;
 
     @Test
-    void itIsSentASnapshotAndGoesOnFromThere() throws Exception {
+    void itReceivesASnapshotAndContinuesFromThere() throws Exception {
         try (var controllers = new ThreeControllers(directory, SNAPSHOT_ENTRIES).startAll()) {
             controllers.foundWithABroker();
             int away = controllers.follower();
@@ -52,7 +52,7 @@ class AwayForLongTest {
     }
 
     @Test
-    void oneThatLostItsDiskTooIsSentOneAndLeadsByIt() throws Exception {
+    void aControllerThatAlsoLostItsDiskReceivesASnapshotAndCanLead() throws Exception {
         try (var controllers = new ThreeControllers(directory, SNAPSHOT_ENTRIES).startAll()) {
             controllers.foundWithABroker();
             int away = controllers.follower();
@@ -78,7 +78,7 @@ class AwayForLongTest {
         return name;
     }
 
-    /** Whole segments are purged, of 8 MB each; a topic of such a name is refused, but logged. */
+    /** Only whole segments of 8 MB are purged. A topic with such a name is rejected, but logged. */
     private static void makeTheLogForgetItsBeginning(ThreeControllers controllers)
             throws Exception {
         for (int i = 0; i < LARGE_COMMANDS; i++) {
@@ -93,7 +93,7 @@ class AwayForLongTest {
         await().atMost(Duration.ofSeconds(20)).until(() -> firstIndex(controllers, leader) > 0);
     }
 
-    /** Where the oldest segment that is left begins. */
+    /** The first index of the oldest remaining segment. */
     private static long firstIndex(ThreeControllers controllers, int id) throws IOException {
         try (Stream<Path> files = Files.walk(controllers.directory(id))) {
             List<String> names = files.map(file -> file.getFileName().toString()).toList();

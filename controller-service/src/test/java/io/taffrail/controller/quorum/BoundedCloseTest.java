@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class BoundedCloseTest {
 
     @Test
-    void waitsForWhatCloses() throws IOException {
+    void waitsForACloseThatCompletes() throws IOException {
         var closed = new CountDownLatch(1);
 
         assertThat(BoundedClose.close("log", closed::countDown, Duration.ofSeconds(10))).isTrue();
@@ -20,7 +20,7 @@ class BoundedCloseTest {
     }
 
     @Test
-    void goesOnWithoutWhatNeverComesBack() throws IOException {
+    void continuesIfTheCloseHangs() throws IOException {
         var never = new CountDownLatch(1);
 
         boolean isClosed =
@@ -31,7 +31,7 @@ class BoundedCloseTest {
     }
 
     @Test
-    void passesAFailureOn() {
+    void propagatesAFailure() {
         assertThatThrownBy(() ->
                         BoundedClose.close(
                                 "log",

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * P7: a controller whose log or snapshot rotted gets it from the others, and votes by none of it.
+ * A controller with a corrupt log or snapshot restores it from the others, and never votes based on
+ * it.
  */
 class DamagedLogTest {
 
@@ -58,7 +59,7 @@ class DamagedLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"log_", "snapshot."})
-    void oneThatIsAloneSaysWhatIsDamagedAndTouchesNothing(String prefix) throws Exception {
+    void aSingleControllerReportsTheDamageAndChangesNothing(String prefix) throws Exception {
         Path metadata = directory.resolve("metadata");
         try (var log = alone(metadata)) {
             log.start();

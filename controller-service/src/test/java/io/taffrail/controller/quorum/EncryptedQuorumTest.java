@@ -66,7 +66,7 @@ class EncryptedQuorumTest {
     }
 
     @Test
-    void controllersUnderstandEachOtherAfterEachRestartThatTurnsEncryptionOn() throws Exception {
+    void controllersCommunicateAfterEachRestartThatEnablesEncryption() throws Exception {
         try (var controllers = new ThreeControllers(directory, 1_000).startAll()) {
             controllers.foundWithABroker();
             for (boolean isTransition : new boolean[] {true, false}) {
@@ -84,7 +84,7 @@ class EncryptedQuorumTest {
     }
 
     @Test
-    void controllersUnderstandEachOtherAfterEachRestartThatTurnsEncryptionOff() throws Exception {
+    void controllersCommunicateAfterEachRestartThatDisablesEncryption() throws Exception {
         try (var controllers = new ThreeControllers(directory, 1_000)) {
             controllers.encryptBy(keys(false));
             controllers.startAll().foundWithABroker();
@@ -102,7 +102,7 @@ class EncryptedQuorumTest {
     }
 
     @Test
-    void aControllerInPlainTextIsNotAnswered() throws Exception {
+    void aPlaintextControllerGetsNoResponse() throws Exception {
         QuorumKeys keys = keys(false);
         try (var controllers = new ThreeControllers(directory, 1_000)) {
             controllers.encryptBy(keys);
@@ -119,7 +119,7 @@ class EncryptedQuorumTest {
     }
 
     @Test
-    void plainTextEndsOnceNobodySpeaksIt() throws IOException {
+    void plaintextIsDisabledOnceNoPeerUsesIt() throws IOException {
         Path marker = Files.createFile(directory.resolve("changes-over"));
         var changeOver = new ChangeOver(keys(false), Duration.ofMillis(10));
 

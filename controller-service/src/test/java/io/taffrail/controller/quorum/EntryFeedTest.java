@@ -18,7 +18,7 @@ class EntryFeedTest {
     private final AtomicInteger rings = new AtomicInteger();
 
     @Test
-    void aFollowerGetsWhatItLacksInOrder() {
+    void aFollowerGetsItsMissingEntriesInOrder() {
         apply(1, 1);
         apply(4, 1);
         apply(5, 1);
@@ -31,7 +31,7 @@ class EntryFeedTest {
     }
 
     @Test
-    void aFollowerThatLacksWhatWasForgottenNeedsTheImage() {
+    void aFollowerThatLacksEvictedEntriesNeedsTheImage() {
         for (int index = 1; index <= 5; index++) {
             apply(index, 1);
         }
@@ -50,7 +50,7 @@ class EntryFeedTest {
     }
 
     @Test
-    void afterASnapshotOnlyTheImageHelpsThoseBefore() {
+    void afterASnapshotEarlierFollowersNeedTheImage() {
         apply(1, 1);
         feed.onSnapshot(MetadataImage.EMPTY.atIndex(10));
 
@@ -59,7 +59,7 @@ class EntryFeedTest {
     }
 
     @Test
-    void whoeverWaitsIsRungOnceWhenThereIsSomething() {
+    void aWaiterIsNotifiedOnceWhenAnEntryArrives() {
         feed.ring(0, rings::incrementAndGet);
         assertThat(rings).hasValue(0);
         feed.onApplied(
@@ -73,7 +73,7 @@ class EntryFeedTest {
     }
 
     @Test
-    void whoeverLacksSomethingAlreadyIsRungAtOnce() {
+    void aWaiterThatIsAlreadyBehindIsNotifiedImmediately() {
         apply(1, 1);
 
         feed.ring(0, rings::incrementAndGet);
@@ -82,7 +82,7 @@ class EntryFeedTest {
     }
 
     @Test
-    void whoeverStopsWaitingIsNotRung() {
+    void aCancelledWaiterIsNotNotified() {
         long ticket = feed.ring(0, rings::incrementAndGet);
         feed.stopWaiting(ticket);
 
@@ -92,7 +92,7 @@ class EntryFeedTest {
     }
 
     @Test
-    void aChangeOfLeaderRingsEverybody() {
+    void aLeaderChangeNotifiesAllWaiters() {
         feed.ring(0, rings::incrementAndGet);
 
         feed.onLeadership(false);

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a leader may take a follower's word for: it commits what a majority says to have. A leader
- * whose answers were lost sends again from where it was, with what has come in meanwhile.
+ * A follower must report its log accurately, because the leader commits what a majority reports. A
+ * leader that lost its responses resends from its previous position, together with newer entries.
  */
 class FollowersWordTest {
 
@@ -65,7 +65,7 @@ class FollowersWordTest {
     }
 
     @Test
-    void aFollowerSaysToHaveNoMoreThanItHasWhenItIsSentTheSameAgainAndMore() throws Exception {
+    void aFollowerReportsNoMoreThanItHasWhenEntriesAreResentWithNewOnes() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> first = follower.appendEntriesAsync(upTo(4));
         CompletableFuture<AppendEntriesReplyProto> again = follower.appendEntriesAsync(upTo(9));
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Controller 1 leads, and looks at the others. */
+/** Controller 1 is the leader, and checks the others. */
 class LaggingVotersTest {
 
     private static final long TERM = 3;
@@ -18,13 +18,13 @@ class LaggingVotersTest {
     private long nowMs;
 
     @Test
-    void whoHasWhatIsCountedOrMoreIsNotShort() {
+    void aVoterWithAtLeastItsCountedEntriesIsNotLagging() {
         assertThat(look(answer(2, 50, 50), answer(3, 50, 51))).isEmpty();
         assertThat(look(answer(2, 60, 60), answer(3, 60, 61))).isEmpty();
     }
 
     @Test
-    void whoHasLessIsShortOnlyWhenItIsLookedAtAgain() {
+    void aVoterWithFewerEntriesIsLaggingOnlyAtTheSecondCheck() {
         assertThat(look(answer(2, 50, 8), whole(3))).isEmpty();
 
         Finding finding = look(answer(2, 50, 9), whole(3)).orElseThrow();
@@ -33,7 +33,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void whoHadEverythingInBetweenIsLookedAtOnceMore() {
+    void aVoterThatCaughtUpInBetweenNeedsAnotherCheck() {
         look(answer(2, 50, 8));
         look(answer(2, 50, 50));
 
@@ -42,7 +42,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void whoWasSilentInBetweenIsLookedAtOnceMore() {
+    void aVoterThatWasSilentInBetweenNeedsAnotherCheck() {
         look(answer(2, 50, 8));
         look();
 
@@ -51,7 +51,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void whatWasSeenInAnotherTermDoesNotCount() {
+    void anObservationFromAnotherTermDoesNotCount() {
         shortVoters.look(TERM - 1, List.of(answer(2, 50, 8)), 0);
 
         assertThat(look(answer(2, 50, 8))).isEmpty();
@@ -59,7 +59,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void whoHasAnotherEntryThereIsShortThoughItsLogIsLonger() {
+    void aVoterWithAConflictingEntryIsLaggingAlthoughItsLogIsLonger() {
         var ofTheLeaderBefore = new Answer(2, new LogEnd(TERM, 50), new LogEnd(TERM - 1, 70));
         look(ofTheLeaderBefore);
 
@@ -67,7 +67,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void aTermThatIsNotKnownAnyMoreIsNotHeldAgainstAnybody() {
+    void aTermThatIsNoLongerKnownCountsAgainstNoVoter() {
         var countedInASnapshot = new Answer(2, new LogEnd(0, 50), new LogEnd(TERM - 1, 50));
         look(countedInASnapshot);
 
@@ -75,7 +75,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void aLogWithoutEntriesIsShort() {
+    void anEmptyLogIsLagging() {
         var empty = new Answer(2, new LogEnd(TERM, 0), new LogEnd(0, -1));
         look(empty);
 
@@ -83,7 +83,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void whoAnsweredAndHasEverythingMayLeadNext() {
+    void aVoterThatRespondedAndIsCaughtUpMayLeadNext() {
         look(answer(2, 50, 8), whole(3), whole(4), whole(5));
 
         Finding finding = look(answer(2, 50, 8), whole(3), answer(4, 50, 49)).orElseThrow();
@@ -93,7 +93,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void nobodyMayLeadNextWhenAllAreShort() {
+    void thereIsNoSuccessorIfAllVotersAreLagging() {
         look(answer(2, 50, 8), answer(3, 50, 8));
 
         Finding finding = look(answer(2, 50, 8), answer(3, 50, 8)).orElseThrow();
@@ -103,7 +103,7 @@ class LaggingVotersTest {
     }
 
     @Test
-    void somethingIsDoneAtMostOnceAMinute() {
+    void aFindingIsReportedAtMostOnceAMinute() {
         look(answer(2, 50, 8));
         assertThat(look(answer(2, 50, 8))).isPresent();
         long againMs = nowMs - EVERY_MS + LaggingVoters.PAUSE_MS;

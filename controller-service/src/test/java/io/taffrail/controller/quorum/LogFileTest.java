@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a file of the Raft log looks like after a power loss, and what only damage looks like. */
+/** Distinguishes a Raft log file torn by a power loss from a damaged one. */
 @Tag("slow")
 class LogFileTest {
 
@@ -21,7 +21,7 @@ class LogFileTest {
     private final SplittableRandom chance = new SplittableRandom(42);
 
     @Test
-    void aFileOfEntriesAndZerosIsWhole() {
+    void aFileOfEntriesAndZerosIsIntact() {
         assertThat(LogFile.of(file(entry(10), entry(3_000), entry(1)))).matches(LogFile::isWhole);
         assertThat(LogFile.of(file())).matches(LogFile::isWhole);
         assertThat(LogFile.of(new byte[0])).matches(LogFile::isWhole);
@@ -29,7 +29,7 @@ class LogFileTest {
     }
 
     @Test
-    void whateverSectorsOfTheLastWriteAreMissingItIsTorn() {
+    void aLastWriteWithAnyMissingSectorsIsTorn() {
         byte[] before = content(entry(700), entry(90));
         for (int bytes : new int[] {2, 100, 450, 600, 5_000}) {
             byte[] last = entry(bytes);
@@ -61,7 +61,7 @@ class LogFileTest {
     }
 
     @Test
-    void aFlippedBitIsDamageAlsoInTheLastEntry() {
+    void aFlippedBitIsDamageEvenInTheLastEntry() {
         byte[] whole = file(entry(300), entry(2_000), entry(40));
         int end = content(entry(300), entry(2_000), entry(40)).length;
         for (int i = 0; i < 2_000; i++) {
@@ -76,7 +76,7 @@ class LogFileTest {
     }
 
     @Test
-    void aLostSectorBeforeAWholeEntryIsDamage() {
+    void aLostSectorBeforeACompleteEntryIsDamage() {
         byte[] first = content(entry(2_000));
         byte[] file = padded(concat(first, entry(10)));
         Arrays.fill(file, SECTOR_BYTES, 2 * SECTOR_BYTES, (byte) 0);
@@ -86,7 +86,7 @@ class LogFileTest {
     }
 
     @Test
-    void aLengthThatReachesBehindTheFileIsNoEntry() {
+    void aLengthBeyondTheEndOfTheFileIsNotAnEntry() {
         byte[] file = file(entry(10));
         int end = content(entry(10)).length;
         Arrays.fill(file, end, end + 4, (byte) 0xFF);
@@ -107,7 +107,7 @@ class LogFileTest {
         return all;
     }
 
-    /** No byte of the content is zero, as hardly any is in a command. */
+    /** The content has no zero bytes, which are also rare in real commands. */
     private byte[] entry(int bytes) {
         var out = new ByteArrayOutputStream();
         int rest = bytes;

@@ -19,7 +19,7 @@ class LostDiskTest {
     @TempDir Path directory;
 
     @Test
-    void aNewQuorumBeginsWhenAllHaveSaidThatTheyAreNew() throws Exception {
+    void aNewQuorumStartsWhenAllControllersReportThatTheyAreNew() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000)) {
             controllers.start(1);
             controllers.start(2);
@@ -44,7 +44,7 @@ class LostDiskTest {
     }
 
     @Test
-    void oneThatLostItsDiskDoesNotElectOneThatLacksWhatItHadAcknowledged() throws Exception {
+    void aControllerThatLostItsDiskDoesNotElectOneThatLacksAcknowledgedEntries() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();
             int leader = controllers.leaderId();
@@ -71,7 +71,7 @@ class LostDiskTest {
     }
 
     @Test
-    void oneThatLostItsDiskVotesAgainOnceItHasEverything() throws Exception {
+    void aControllerThatLostItsDiskVotesAgainOnceItHasCaughtUp() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();
             controllers.createTopic("before");
@@ -95,13 +95,13 @@ class LostDiskTest {
     }
 
     @Test
-    void oneThatDiedWhileItJoinedBeginsToJoinAnew() throws Exception {
+    void aControllerThatCrashedWhileJoiningStartsTheJoinAgain() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();
             controllers.createTopic("orders");
             int joining = controllers.follower();
             controllers.stop(joining);
-            // As after a crash between the first byte of the log and the last one.
+            // Simulates a crash while the log was being copied.
             Files.writeString(controllers.directory(joining).resolve("joining"), "member");
 
             controllers.start(joining);

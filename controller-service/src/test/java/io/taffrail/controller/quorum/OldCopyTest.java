@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A controller whose folder was replaced by an older copy of it. */
+/** A controller whose directory was replaced by an older copy. */
 @Tag("slow")
 class OldCopyTest {
 
@@ -26,7 +26,7 @@ class OldCopyTest {
     @TempDir Path directory;
 
     @Test
-    void itIsGivenAgainWhatItHadAcknowledged() throws Exception {
+    void itReceivesItsAcknowledgedEntriesAgain() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000, AUDIT_MS).startAll()) {
             controllers.foundWithABroker();
             createTopic(controllers, "before");
@@ -59,7 +59,7 @@ class OldCopyTest {
         }
     }
 
-    /** Also when a slow machine has them elect another leader in between. */
+    /** Retries, because a slow machine may cause another election in between. */
     private static void createTopic(ThreeControllers controllers, String name) {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> {

@@ -7,8 +7,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports that a peer keeps while it is away. Below those that the system gives to connections, and
- * apart from those of the process that runs other tests meanwhile: nobody else takes them.
+ * Ports that stay reserved for a peer while it is down. They are below the ephemeral range, and
+ * separate from those of the process that runs other tests concurrently.
  */
 final class PeerPorts {
 
@@ -28,7 +28,10 @@ final class PeerPorts {
         throw new IllegalStateException("no port is free from " + FIRST + " on");
     }
 
-    /** A peer that was closed lets its port go a moment later; one that finds it taken ends us. */
+    /**
+     * A closed peer releases its port a moment later, and a peer that finds it in use exits the
+     * JVM.
+     */
     static void awaitFree(int port) {
         await().until(() -> isFree(port));
     }

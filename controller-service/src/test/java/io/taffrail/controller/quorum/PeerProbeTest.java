@@ -16,14 +16,14 @@ class PeerProbeTest {
     private static final Duration SHORTER_THAN_ITS_TIMEOUT = Duration.ofSeconds(8);
 
     @Test
-    void whereTheLogOfOneEndsThatIsNotThereIsNotKnown() throws Exception {
+    void theLogEndOfAnUnreachablePeerIsUnknown() throws Exception {
         try (var probe = new PeerProbe(List.of(peer(PeerPorts.next())), null)) {
             assertThat(probe.logEnd(2)).isEmpty();
         }
     }
 
     @Test
-    void whoIsInterruptedDoesNotWaitForOneThatIsMute() throws Exception {
+    void anInterruptedProbeDoesNotWaitForASilentPeer() throws Exception {
         try (var mute = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             var heard = new CompletableFuture<Optional<LogEnd>>();
             Thread asking = Thread.ofPlatform().daemon().start(() -> ask(mute, heard));

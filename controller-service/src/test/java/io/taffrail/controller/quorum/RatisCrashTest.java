@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** P5: what the controller acknowledged survives the death of its process, again and again. */
+/** Acknowledged changes survive repeated kills of the controller's process. */
 @Tag("slow")
 class RatisCrashTest {
 
@@ -49,7 +49,7 @@ class RatisCrashTest {
         }
     }
 
-    /** What another process had acknowledged when it was killed in the middle of its work. */
+    /** Returns the topics that another process had acknowledged when it was killed under load. */
     private List<String> runUntilKilled(int crash) throws Exception {
         Process process =
                 new ProcessBuilder(
@@ -72,7 +72,7 @@ class RatisCrashTest {
                     names.add(line.substring(4));
                 }
                 if (names.size() == ACKNOWLEDGED_MIN) {
-                    // By its handle: what it has printed stays readable.
+                    // Kill it through its handle, so that its output stays readable.
                     process.toHandle().destroyForcibly();
                 }
                 line = out.readLine();
@@ -92,7 +92,7 @@ class RatisCrashTest {
                         List.of(new QuorumConfig.Peer(1, "localhost", 0)),
                         directory.resolve("metadata"),
                         1_000,
-                        // Snapshots in the middle of it all, too.
+                        // Snapshots are taken during the run too.
                         25);
         var log = new RatisMetadataLog(config, Clock.system(), System.nanoTime(), broken::add);
         log.start();

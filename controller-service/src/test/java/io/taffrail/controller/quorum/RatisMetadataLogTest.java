@@ -12,7 +12,7 @@ import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.controller.command.ControllerCommand.RegisterNode;
 import io.taffrail.controller.command.ControllerCommand.UnfenceNode;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.ImageCodec;
 import io.taffrail.kernel.runtime.Clock;
@@ -57,7 +57,7 @@ class RatisMetadataLogTest {
     }
 
     @Test
-    void whatWasDecidedIsThereAfterARestart() throws Exception {
+    void committedChangesSurviveARestart() throws Exception {
         var config = QuorumConfig.alone(1, directory);
         RatisMetadataLog log = start(config);
         makeTopic(log, "orders");
@@ -110,19 +110,19 @@ class RatisMetadataLogTest {
     }
 
     @Test
-    void aRefusalIsAReplyAndChangesNothing() throws Exception {
+    void aRejectionIsAReplyAndChangesNothing() throws Exception {
         RatisMetadataLog log = start(QuorumConfig.alone(1, directory));
         makeTopic(log, "orders");
 
         CommandReply reply = ask(log, new CreateTopic("orders", 1, 1, List.of(), Map.of()));
 
         assertThat(reply).isInstanceOf(Refused.class);
-        assertThat(((Refused) reply).rejected().reason()).isEqualTo(Rejection.TOPIC_ALREADY_EXISTS);
+        assertThat(((Refused) reply).rejected().reason()).isEqualTo(ErrorCode.TOPIC_ALREADY_EXISTS);
         assertThat(log.image().topics()).hasSize(1);
     }
 
     @Test
-    void threeControllersAgreeAndOneThatDoesNotLeadSaysWhoDoes() throws Exception {
+    void threeControllersAgreeAndAFollowerNamesTheLeader() throws Exception {
         List<RatisMetadataLog> logs = openThree(300);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> logs.stream().filter(RatisMetadataLog::isLeader).count() == 1);
@@ -137,7 +137,7 @@ class RatisMetadataLogTest {
                 .until(() -> logs.stream().allMatch(l -> l.image().topic("orders") != null));
         assertThat(logs.stream().map(l -> l.image().topic("orders").id()).distinct()).hasSize(1);
         Refused refused = (Refused) ask(follower, new CreateCluster());
-        assertThat(refused.rejected().reason()).isEqualTo(Rejection.NOT_CONTROLLER);
+        assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.NOT_CONTROLLER);
         assertThat(refused.rejected().message()).contains("send the request to controller");
 
         await().atMost(Duration.ofSeconds(10))

@@ -15,7 +15,7 @@ class RatisPropertiesTest {
     private static final int RANDOMLY_LONGER = 2;
 
     @Test
-    void aControllerIsTriedSeveralTimesASecondHoweverLongItWasAway() {
+    void aControllerIsRetriedSeveralTimesASecondHoweverLongItWasDown() {
         var properties =
                 RatisProperties.of(
                         new QuorumConfig(

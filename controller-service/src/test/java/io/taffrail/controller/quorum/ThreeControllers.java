@@ -60,7 +60,7 @@ final class ThreeControllers implements AutoCloseable {
         }
     }
 
-    /** One more that those started from now on know of. */
+    /** Adds a peer for the controllers that start later. */
     QuorumConfig.Peer addPeer(int id) throws IOException {
         var peer = new QuorumConfig.Peer(id, "127.0.0.1", PeerPorts.next());
         peers.add(peer);
@@ -89,12 +89,15 @@ final class ThreeControllers implements AutoCloseable {
         return log;
     }
 
-    /** Those started from now on encrypt by these; in plain text for null. */
+    /** Sets the keys for the controllers that start later, or null for plaintext. */
     void encryptBy(@Nullable QuorumKeys by) {
         keys = by;
     }
 
-    /** Starts all, and waits until all vote: one that is late is taken in by the others first. */
+    /**
+     * Starts all controllers and waits until all are voters, because the others must first admit
+     * one that starts late.
+     */
     ThreeControllers startAll() throws IOException {
         for (QuorumConfig.Peer peer : peers) {
             start(peer.id());
@@ -114,7 +117,7 @@ final class ThreeControllers implements AutoCloseable {
         log.close();
     }
 
-    /** What happens when a disk is replaced. */
+    /** Simulates a replaced disk. */
     void wipe(int id) throws IOException {
         assertThat(running).doesNotContainKey(id);
         try (Stream<Path> files = Files.walk(directory(id))) {
@@ -136,7 +139,9 @@ final class ThreeControllers implements AutoCloseable {
         return running.get(id);
     }
 
-    /** Why controllers have asked to be stopped; a test that expects a reason removes it. */
+    /**
+     * The reasons for which controllers have requested a stop. A test that expects one removes it.
+     */
     List<Throwable> broken() {
         return broken;
     }
@@ -145,7 +150,10 @@ final class ThreeControllers implements AutoCloseable {
         return whoLeads().isPresent();
     }
 
-    /** From the look that has found it: when it hands over, the next one may find nobody. */
+    /**
+     * Returns the leader from the poll that found it, because another poll during a handover may
+     * find none.
+     */
     RatisMetadataLog leader() {
         return await().atMost(Duration.ofSeconds(30))
                 .until(this::whoLeads, Optional::isPresent)
@@ -165,7 +173,7 @@ final class ThreeControllers implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** A running one that does not lead. */
+    /** A running controller that is not the leader. */
     int follower(int... except) {
         int leader = leaderId();
         List<Integer> others = new ArrayList<>(running.keySet());

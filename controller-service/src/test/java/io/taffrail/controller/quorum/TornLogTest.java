@@ -24,9 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * P7: what a power loss leaves of a write that was not synced keeps no controller from starting.
- */
+/** An unsynced write that a power loss has torn does not prevent a controller from starting. */
 class TornLogTest {
 
     private static final int SECTOR_BYTES = 512;
@@ -35,7 +33,7 @@ class TornLogTest {
     @TempDir Path directory;
 
     @Test
-    void aWriteThatLacksItsLastSectorsIsCutOffAndWritingGoesOn() throws Exception {
+    void aWriteThatLacksItsLastSectorsIsTruncatedAndWritingContinues() throws Exception {
         Path left = leftByAPowerLoss();
         Path file = last(left);
         byte[] bytes = Files.readAllBytes(file);
@@ -53,7 +51,7 @@ class TornLogTest {
     }
 
     @Test
-    void aLengthThatIsZeroInTheMiddleIsNamedWithItsFileAndPlace() throws Exception {
+    void aZeroLengthInTheMiddleIsReportedWithItsFileAndPosition() throws Exception {
         Path left = leftByAPowerLoss();
         Path file = last(left);
         byte[] bytes = Files.readAllBytes(file);
@@ -90,7 +88,7 @@ class TornLogTest {
                 .hasMessageContaining("it is empty");
     }
 
-    /** A log as it is on the disk while its controller runs; its last command is a long one. */
+    /** The log as it is on disk while its controller runs. Its last command is long. */
     private Path leftByAPowerLoss() throws Exception {
         Path metadata = directory.resolve("metadata");
         Path left = directory.resolve("left");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** P6: a controller whose disk took no more does not go on as one that nobody can follow. */
+/** A controller that cannot write its log must not continue as a leader that no node can follow. */
 @Tag("system")
 class UnwritableLogTest {
 
@@ -37,8 +37,8 @@ class UnwritableLogTest {
     @TempDir Path directory;
 
     /**
-     * Threads of Ratis that still look into a log which has failed end with an exception, some of
-     * them after this test: whoever waits then is not meant.
+     * Ratis threads that still read a failed log exit with an exception, some of them after this
+     * test. That must not fail whichever test is waiting then.
      */
     @BeforeAll
     static void lookPastDyingThreads() {
@@ -145,7 +145,7 @@ class UnwritableLogTest {
                         Clock.system(),
                         1,
                         failures::add);
-        // A reserve that is used up.
+        // An exhausted reserve.
         Files.createDirectory(disk.resolve(DiskReserve.DIRECTORY));
         log.useReserve(new DiskReserve(Disk.real(), disk, 0));
         var soon = await().atMost(Duration.ofSeconds(60));
@@ -175,7 +175,7 @@ class UnwritableLogTest {
         return logs.stream().allMatch(log -> log.image().appliedIndex() > pastIndex);
     }
 
-    /** A node that is told ends without this, and a log that failed cannot be closed in order. */
+    /** A real node exits without closing the log, and a failed log cannot be closed cleanly. */
     private static void end(RatisMetadataLog log) {
         try {
             log.close();

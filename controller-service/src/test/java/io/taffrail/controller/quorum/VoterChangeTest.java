@@ -8,7 +8,7 @@ import io.taffrail.controller.command.CommandReply.Accepted;
 import io.taffrail.controller.command.CommandReply.Refused;
 import io.taffrail.controller.command.ControllerCommand;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Controllers that come and go while the others serve (KIP-853). */
+/** Adds and removes controllers while the others keep serving (KIP-853). */
 @Tag("slow")
 class VoterChangeTest {
 
@@ -169,7 +169,7 @@ class VoterChangeTest {
 
             for (int live : List.of(controllers.leaderId(), controllers.follower())) {
                 var rejected = (Refused) change(controllers, new VoterChange.Remove(live));
-                assertThat(rejected.rejected().reason()).isEqualTo(Rejection.INVALID_REQUEST);
+                assertThat(rejected.rejected().reason()).isEqualTo(ErrorCode.INVALID_REQUEST);
                 assertThat(rejected.rejected().message()).contains("a majority is 2");
             }
 
@@ -222,7 +222,7 @@ class VoterChangeTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() throws Exception {
+    void invalidChangesAreRejected() throws Exception {
         try (var controllers = new ThreeControllers(directory, 10_000).startAll()) {
             controllers.foundWithABroker();
             int follower = controllers.follower();
@@ -233,16 +233,16 @@ class VoterChangeTest {
                                             controllers,
                                             new VoterChange.Add(
                                                     new QuorumConfig.Peer(2, "127.0.0.1", 1)))))
-                    .isEqualTo(Rejection.DUPLICATE_VOTER);
+                    .isEqualTo(ErrorCode.DUPLICATE_VOTER);
             assertThat(reason(change(controllers, new VoterChange.Remove(9))))
-                    .isEqualTo(Rejection.VOTER_NOT_FOUND);
+                    .isEqualTo(ErrorCode.VOTER_NOT_FOUND);
             assertThat(
                             reason(
                                     controllers
                                             .log(follower)
                                             .changeVoters(new VoterChange.Remove(1), "User:test")
                                             .get(20, TimeUnit.SECONDS)))
-                    .isEqualTo(Rejection.NOT_CONTROLLER);
+                    .isEqualTo(ErrorCode.NOT_CONTROLLER);
         }
     }
 
@@ -251,7 +251,7 @@ class VoterChangeTest {
         return controllers.leader().changeVoters(change, "User:test").get(30, TimeUnit.SECONDS);
     }
 
-    private static Rejection reason(CommandReply reply) {
+    private static ErrorCode reason(CommandReply reply) {
         return ((Refused) reply).rejected().reason();
     }
 }

@@ -10,7 +10,7 @@ import org.springframework.http.HttpStatus;
 class ProblemsTest {
 
     @Test
-    void aDatabaseThatFailsIsNoFaultOfTheCallers() {
+    void aDatabaseFailureIsNotAClientError() {
         var failure =
                 new DataAccessResourceFailureException(
                         "query failed", new SQLException("No space left on device"));

@@ -31,15 +31,15 @@ record Chart(List<Manifest> manifests) {
         return parse(command().withValuesFile(values).call());
     }
 
-    /** What the library would take by itself is older than what the chart needs. */
+    /** The library's default version is older than the chart requires. */
     private static final String KUBERNETES = "1.32.0";
 
-    /** With one value set beside the defaults. */
+    /** Renders the chart with one value overridden. */
     static Chart set(String name, Object value) {
         return set(Map.of(name, value));
     }
 
-    /** With some values set beside the defaults. */
+    /** Renders the chart with some values overridden. */
     static Chart set(Map<String, ?> values) {
         TemplateCommand command = command();
         values.forEach(command::set);
@@ -47,8 +47,8 @@ record Chart(List<Manifest> manifests) {
     }
 
     /**
-     * What runs when `helm test` asks. The library shows no hooks, so a copy of the chart, made in
-     * the directory, has it as a plain manifest, with {@code hook} in the place of {@code
+     * The manifests that `helm test` runs. The library does not render hooks, so a copy of the
+     * chart in the directory has them as plain manifests, with {@code hook} instead of {@code
      * helm.sh/hook}.
      */
     static Chart hooks(Path directory) throws IOException {
@@ -68,7 +68,7 @@ record Chart(List<Manifest> manifests) {
                         .call());
     }
 
-    /** What is told to whoever installs it. */
+    /** The notes that Helm prints after an installation. */
     static String notes(Path values) {
         InstallCommand install = new Helm(HOME).install().withName("t").withNamespace("here");
         return install.withKubeVersion(KUBERNETES)
@@ -105,7 +105,7 @@ record Chart(List<Manifest> manifests) {
                         () -> new AssertionError("no " + kind + " " + name + " among " + names()));
     }
 
-    /** Each as {@code Kind/name}. */
+    /** Each manifest as {@code Kind/name}. */
     List<String> names() {
         return manifests.stream().map(each -> each.kind() + "/" + each.name()).toList();
     }
@@ -114,7 +114,7 @@ record Chart(List<Manifest> manifests) {
         return manifests.stream().filter(each -> List.of(kinds).contains(each.kind())).toList();
     }
 
-    /** What makes pods of the three services. */
+    /** The workloads of the three services. */
     List<Manifest> workloads() {
         return ofKind("StatefulSet", "Deployment").stream()
                 .filter(each -> !each.component().equals("connect"))

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Workers of Kafka Connect beside the cluster. */
+/** Kafka Connect workers deployed with the cluster. */
 class ConnectTest {
 
     private final Chart everything = Chart.with(Chart.EVERYTHING);
     private final Manifest workers = everything.get("Deployment", "t-connect");
 
     @Test
-    void thereIsNoneUnlessItIsAskedFor() {
+    void noWorkerIsDeployedByDefault() {
         assertThat(Chart.byDefault().names()).noneMatch(name -> name.contains("connect"));
         assertThat(workers.at("spec", "replicas")).isEqualTo(2);
         assertThat(Chart.set("connect.enabled", true).get("Service", "t-connect"))
@@ -24,7 +24,7 @@ class ConnectTest {
     }
 
     @Test
-    void aWorkerMayDoNoMoreThanAGateway() {
+    void aWorkerHasNoMorePrivilegesThanAGateway() {
         Manifest gateway = everything.get("StatefulSet", "t-gateway");
 
         assertThat(workers.pod("securityContext")).isEqualTo(gateway.pod("securityContext"));
@@ -60,7 +60,7 @@ class ConnectTest {
     }
 
     @Test
-    void whereUsersSignInItDoesSoWithItsOwnSecretAndWithoutTheNodesKey() {
+    void withAuthenticationItUsesItsOwnSecretAndNotTheNodesKey() {
         Map<String, Object> values =
                 new HashMap<>(
                         Map.of(

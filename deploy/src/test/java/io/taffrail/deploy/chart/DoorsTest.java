@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is around the pods: who reaches them, who may evict them, who watches them. */
+/** The objects around the pods: network access, disruption budgets and monitoring. */
 class DoorsTest {
 
     private static final Path OBSERVABILITY = Path.of("..", "deploy", "observability");
@@ -45,7 +45,7 @@ class DoorsTest {
     }
 
     @Test
-    void everyServiceLeadsToPodsThatHaveItsPort() {
+    void everyServiceSelectsPodsThatHaveItsPort() {
         for (Chart chart : List.of(plain, Chart.with(Chart.SMALL), everything)) {
             for (Manifest service : chart.ofKind("Service")) {
                 Manifest workload =
@@ -67,14 +67,14 @@ class DoorsTest {
     }
 
     @Test
-    void withoutAskingNobodyOutsideIsLetIn() {
+    void externalAccessIsDisabledByDefault() {
         assertThat(plain.ofKind("Service"))
                 .allMatch(each -> List.of("null", "ClusterIP").contains(each.text("spec", "type")));
         assertThat(plain.ofKind("Ingress", "Certificate")).isEmpty();
     }
 
     @Test
-    void eachBrokerAndGatewayHasAnAddressOfItsOwnOutside() {
+    void eachBrokerAndGatewayHasItsOwnExternalAddress() {
         for (int i = 0; i < 4; i++) {
             Manifest service = everything.get("Service", "t-broker-" + i);
             assertThat(service.at("spec", "type")).isEqualTo("NodePort");
@@ -95,7 +95,7 @@ class DoorsTest {
     }
 
     @Test
-    void clientsOutsideAreToldThoseAddressesAndNoOthers() {
+    void onlyThoseAddressesAreAdvertisedToExternalClients() {
         Manifest broker = everything.get("StatefulSet", "t-broker");
         Manifest gateway = everything.get("StatefulSet", "t-gateway");
 
@@ -110,7 +110,7 @@ class DoorsTest {
     }
 
     @Test
-    void httpIsEncryptedByASecretOrByOneThatCertManagerMakes() {
+    void httpsUsesAnExistingSecretOrOneFromCertManager() {
         Manifest gateway = everything.get("StatefulSet", "t-gateway");
         Manifest certificate = everything.get("Certificate", "t");
 
@@ -132,7 +132,7 @@ class DoorsTest {
     }
 
     @Test
-    void everyListenerAsksForAPasswordWhereSecurityIsOn() {
+    void everyListenerRequiresAuthenticationIfSecurityIsEnabled() {
         Chart secured =
                 Chart.set(
                         Map.of(
@@ -208,7 +208,7 @@ class DoorsTest {
     }
 
     @Test
-    void theIngressLeadsToTheGateways() {
+    void theIngressRoutesToTheGateways() {
         Manifest ingress = everything.get("Ingress", "t");
 
         assertThat(ingress.at("spec", "ingressClassName")).isEqualTo("nginx");
@@ -238,7 +238,7 @@ class DoorsTest {
     }
 
     @Test
-    void whatPrometheusAndGrafanaReadIsBehindAFlagEach() throws IOException {
+    void eachPrometheusAndGrafanaObjectHasItsOwnFlag() throws IOException {
         assertThat(plain.ofKind("ServiceMonitor", "PrometheusRule", "ConfigMap")).isEmpty();
 
         Manifest monitor = everything.get("ServiceMonitor", "t");
@@ -282,7 +282,7 @@ class DoorsTest {
     }
 
     @Test
-    void theNotesNameOnlyWhatIsThere() {
+    void theNotesNameOnlyObjectsThatExist() {
         for (Path values : List.of(Chart.SMALL, Chart.EVERYTHING)) {
             String notes = Chart.notes(values);
             List<String> names = Chart.with(values).names();

@@ -30,7 +30,7 @@ final class Kubelet {
         this.processes = processes;
     }
 
-    /** Returns the most brokers that were not ready at the same time. */
+    /** Returns the maximum number of brokers that were not ready at the same time. */
     long finishRollout() {
         brokersDownMax = 0;
         await().atMost(Duration.ofMinutes(10))

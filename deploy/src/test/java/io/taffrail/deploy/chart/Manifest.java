@@ -15,15 +15,14 @@ record Manifest(Map<?, ?> fields) {
         return text("metadata", "name");
     }
 
-    /** What a service, a budget or a policy selects pods by, and pods are labelled with. */
+    /** The label by which services, budgets and policies select pods. */
     String component() {
         return text("metadata", "labels", "app.kubernetes.io/component");
     }
 
     /**
      * A field, or null.
-     *
-     * @param path keys of maps; of lists the number or the {@code name} of an entry
+     * @param path map keys, and for lists the index or the {@code name} of an entry
      */
     @Nullable Object at(Object... path) {
         Object here = fields;

@@ -111,7 +111,7 @@ class RolloutTest {
         succeeded(cluster.upgrade("roll", "broker.heap=300m"));
         awaitHeap("roll", 2, "300m");
 
-        // Without the controller manager, the moment between two restarts lasts.
+        // Without the controller manager, the state between two restarts persists.
         controllerManager.destroyForcibly().waitFor();
         Map<String, String> before = uids("roll", "pods");
         try {

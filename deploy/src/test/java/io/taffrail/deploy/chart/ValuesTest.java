@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
-/** What may be said to the chart. */
+/** The values that the chart accepts. */
 class ValuesTest {
 
     @TempDir Path directory;
 
     @Test
-    void theStrictestLinterHasNothingToSay() {
+    void strictLintingReportsNothing() {
         var lint = new Helm(Chart.HOME).lint().strict().call();
 
         assertThat(lint.isFailed()).as(String.join("\n", lint.getMessages())).isFalse();
@@ -57,7 +57,7 @@ class ValuesTest {
                     image: {pullPolicy: Sometimes}                    | image      | pullPolicy
                     ingress: {host: 'https://example.org'}            | ingress    | host
                     """)
-    void aValueThatCannotBeMeantIsRefusedByName(String values, String section, String field)
+    void anInvalidValueIsRejectedByName(String values, String section, String field)
             throws IOException {
         Path file = Files.writeString(directory.resolve("values.yaml"), values);
 
@@ -140,7 +140,7 @@ class ValuesTest {
     }
 
     @Test
-    void theSchemaKnowsEveryValueAndNothingElse() throws IOException {
+    void theSchemaDeclaresEveryValueAndNothingElse() throws IOException {
         Map<String, Object> values = read("values.yaml");
         Map<String, Object> schema = read("values.schema.json");
 
@@ -148,7 +148,7 @@ class ValuesTest {
         assertThat(openObjects(schema, "")).as("objects that take anything").isEmpty();
     }
 
-    /** Each value that the schema has no property for, unless it is one of a map of free names. */
+    /** The values that have no property in the schema, except the entries of free-form maps. */
     private static List<String> unknown(Map<?, ?> values, Map<?, ?> schema, String path) {
         List<String> found = new ArrayList<>();
         Map<?, ?> properties = (Map<?, ?>) schema.get("properties");
@@ -180,7 +180,7 @@ class ValuesTest {
     }
 
     @Test
-    void whatTheChartsOwnExamplesSayIsTaken() {
+    void theChartsOwnExamplesAreAccepted() {
         for (Path each : List.of(Chart.SMALL, Chart.EVERYTHING)) {
             assertThatCode(() -> Chart.with(each)).doesNotThrowAnyException();
         }

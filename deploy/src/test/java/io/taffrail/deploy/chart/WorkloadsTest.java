@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pods: how they start, stay, are judged and kept apart. */
+/** The pods: their startup, storage, probes and placement. */
 class WorkloadsTest {
 
     private final Chart chart = Chart.byDefault();
@@ -48,7 +48,7 @@ class WorkloadsTest {
 
     @ParameterizedTest
     @MethodSource("charts")
-    void aQuorumFindsItselfBeforeAnyOfItIsReady(Chart any) {
+    void controllersDiscoverEachOtherBeforeAnyIsReady(Chart any) {
         for (String kind : List.of("controller", "broker")) {
             Manifest set = any.get("StatefulSet", "t-" + kind);
             Manifest service = any.get("Service", set.text("spec", "serviceName"));
@@ -87,7 +87,7 @@ class WorkloadsTest {
     }
 
     @Test
-    void nodesKnowTheControllersAndAdvertiseWhatThisClusterCanReach() {
+    void nodesKnowTheControllersAndAdvertiseInClusterAddresses() {
         Manifest broker = chart.get("StatefulSet", "t-broker");
         Manifest gateway = chart.get("Deployment", "t-gateway");
 
@@ -135,7 +135,7 @@ class WorkloadsTest {
     }
 
     @Test
-    void disksAreAsLargeAndOfTheClassThatIsAskedFor() {
+    void disksHaveTheRequestedSizeAndStorageClass() {
         Manifest plain = chart.get("StatefulSet", "t-broker");
         Manifest fast = Chart.with(Chart.EVERYTHING).get("StatefulSet", "t-broker");
 
@@ -154,7 +154,7 @@ class WorkloadsTest {
 
     @ParameterizedTest
     @MethodSource("workloads")
-    void aliveIsWhoAnswersAndReadyIsWhoAccepts(Manifest workload) {
+    void probesUseTheLivenessAndReadinessEndpoints(Manifest workload) {
         for (String probe : List.of("startupProbe", "livenessProbe")) {
             assertThat(workload.container(probe, "httpGet", "path"))
                     .isEqualTo("/actuator/health/liveness");
@@ -168,7 +168,7 @@ class WorkloadsTest {
 
     @ParameterizedTest
     @MethodSource("workloads")
-    void podsMayDoNothingThatTheyDoNotNeed(Manifest workload) {
+    void podsHaveOnlyThePrivilegesThatTheyNeed(Manifest workload) {
         assertThat(workload.pod("securityContext", "runAsNonRoot")).isEqualTo(true);
         assertThat(workload.pod("securityContext", "runAsUser")).isEqualTo(10001);
         assertThat(workload.pod("securityContext", "fsGroup")).isEqualTo(10001);
@@ -203,7 +203,7 @@ class WorkloadsTest {
     }
 
     @Test
-    void podsOfOneKindKeepOffEachOthersNodesAsStrictlyAsIsAskedFor() {
+    void podAntiAffinityIsAsStrictAsConfigured() {
         String soft = "preferredDuringSchedulingIgnoredDuringExecution";
         String hard = "requiredDuringSchedulingIgnoredDuringExecution";
         for (Manifest each : chart.workloads()) {
@@ -260,7 +260,7 @@ class WorkloadsTest {
     }
 
     @Test
-    void whatIsSaidOfOneKindHoldsForThatKindOnly() {
+    void valuesForOneRoleApplyOnlyToThatRole() {
         Chart all = Chart.with(Chart.EVERYTHING);
         Manifest broker = all.get("StatefulSet", "t-broker");
         Manifest controller = all.get("StatefulSet", "t-controller");

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** What of the Compose file can be seen without starting it. */
+/** Static checks of the Compose file. */
 class ComposeFileTest {
 
     private static final String BIND = "${TAFFRAIL_BIND:-127.0.0.1}:";
@@ -30,7 +30,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void theClusterIsEightNodesAndAllElseIsAskedForByName() {
+    void theClusterHasEightNodesAndAllOtherServicesAreOptIn() {
         assertThat(services.keySet())
                 .containsExactly(
                         "broker-1",
@@ -84,7 +84,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void nothingIsPublishedBeyondThisMachineUnlessSomebodySaysSo() {
+    void byDefaultPortsArePublishedOnlyOnLoopback() {
         services.forEach((name, service) ->
                 assertThat(strings(service, "ports"))
                         .as(name)
@@ -92,7 +92,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void clientsOnTheHostAreToldThePortThatIsPublished() {
+    void thePublishedPortIsAdvertisedToClientsOnTheHost() {
         for (String kind : List.of("broker", "gateway")) {
             nodes(kind)
                     .forEach(name -> {
@@ -115,7 +115,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void whatKeepsSomethingHasAVolumeWithItsName() {
+    void everyStatefulServiceHasAVolumeWithItsName() {
         Stream.concat(nodes("controller"), nodes("broker"))
                 .forEach(name -> {
                     assertThat(strings(services.get(name), "volumes"))
@@ -125,7 +125,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void nodesWaitForThoseThatTheyNeedToBeReady() {
+    void nodesWaitForTheirDependenciesToBeReady() {
         Map<String, String> before = Map.of("broker", "controller", "gateway", "broker");
         before.forEach((kind, needed) ->
                 nodes(kind)

@@ -30,9 +30,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The Compose file, with real containers: eight of them take minutes to start on a small machine,
- * so one cluster goes through everything, in order. It listens on a loopback address of its own,
- * beside whatever else runs here.
+ * Tests the Compose file with real containers. Eight of them take minutes to start on a small
+ * machine, so all tests run in order on one cluster. It listens on its own loopback address, to
+ * avoid conflicts with other programs.
  */
 @Tag("system")
 @Tag("swarm")
@@ -74,7 +74,7 @@ class ComposeTest {
 
     @Test
     @Order(1)
-    void everyContainerGetsHealthyAndNoneRunsAsRoot() throws Exception {
+    void everyContainerBecomesHealthyAndNoneRunsAsRoot() throws Exception {
         List<String> containers = containers();
 
         assertThat(containers).hasSize(8);
@@ -86,7 +86,7 @@ class ComposeTest {
 
     @Test
     @Order(2)
-    void aRecordGoesInOverHttpAndOutToAKafkaClientOnTheHost() throws Exception {
+    void aRecordProducedOverHttpReachesAKafkaClientOnTheHost() throws Exception {
         assertThat(post(8080, "first")).contains("\"topic\":\"orders\"");
 
         try (var consumer = consumer(9092)) {
@@ -103,7 +103,7 @@ class ComposeTest {
 
     @Test
     @Order(3)
-    void aClientInTheContainersNetworkIsToldNamesOfThatNetwork() throws Exception {
+    void aClientInTheContainerNetworkGetsHostNamesOfThatNetwork() throws Exception {
         String seen =
                 engine.compose(
                         VARIABLES,
@@ -125,7 +125,7 @@ class ComposeTest {
 
     @Test
     @Order(4)
-    void aKilledContainerIsSurvivedAndComesBack() throws Exception {
+    void theClusterSurvivesAKilledContainerWhichThenReturns() throws Exception {
         String victim = containerOf("broker-1");
         engine.run("docker", "kill", victim);
 
@@ -142,7 +142,7 @@ class ComposeTest {
 
     @Test
     @Order(5)
-    void aStopInOrderIsShort() throws Exception {
+    void aGracefulStopIsFast() throws Exception {
         String gateway = containerOf("gateway-2");
         engine.run("docker", "stop", "-t", "30", gateway);
 
@@ -173,7 +173,7 @@ class ComposeTest {
 
     @Test
     @Order(7)
-    void aWorkerOfKafkaConnectStartsBesideTheCluster() throws Exception {
+    void aKafkaConnectWorkerStartsWithTheCluster() throws Exception {
         engine.buildConnect();
         Path plugins = Files.createDirectories(Path.of("target", "plugins")).toAbsolutePath();
         Map<String, String> withConnect = new HashMap<>(VARIABLES);
@@ -188,7 +188,7 @@ class ComposeTest {
             assertThat(get(8083, "/connectors")).isEqualTo("[]");
             assertThat(get(8083, "/connector-plugins")).contains("FileStreamSinkConnector");
         } finally {
-            // Without its profile, the end of the cluster would leave it running.
+            // Stopping the cluster without this profile would leave the worker running.
             engine.compose(withConnect, "rm", "--stop", "--force", "connect");
         }
     }
@@ -240,7 +240,7 @@ class ComposeTest {
         }
     }
 
-    /** As a member of a group, which takes a coordinator: one of the gateways. */
+    /** Consumes in a group, which needs a gateway as its coordinator. */
     private static KafkaConsumer<String, String> consumer(int port) {
         var consumer =
                 new KafkaConsumer<>(

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A Docker engine: the one that is there, or one that the tests start for themselves where they
- * may. Where neither can be had, the tests that want one say why and are left out. It is kept for
- * all of them, with the images, and ends with this process.
+ * A Docker engine: the running one, or one that the tests start if they have permission. If neither
+ * is available, the tests that need it are skipped with the reason. All tests share the engine and
+ * its images, and it stops with this process.
  */
 final class Engine {
 
@@ -29,7 +29,7 @@ final class Engine {
     private static final String LOCAL_BASE = "taffrail-base:local";
     private static final Duration LONG = Duration.ofMinutes(15);
 
-    /** The builder that every engine brings itself. */
+    /** Selects the builder that is built into every engine. */
     private static final Map<String, String> WITHOUT_PLUGINS = Map.of("DOCKER_BUILDKIT", "0");
 
     private static Engine shared;
@@ -42,9 +42,8 @@ final class Engine {
     }
 
     /**
-     * The engine with all four images in it, made from what `./taffrail build` has built.
-     *
-     * @throws TestAbortedException when there is none, with the reason
+     * The engine with all four images, built from the output of `./taffrail build`.
+     * @throws TestAbortedException if there is no engine, with the reason
      */
     static synchronized Engine withImages() throws IOException, InterruptedException {
         Assumptions.assumeTrue(missing == null, () -> missing);
@@ -79,8 +78,8 @@ final class Engine {
     }
 
     /**
-     * At the usual place, since Testcontainers looks nowhere else, and without a hand in the
-     * machine's firewall: published ports go through Docker's own proxy.
+     * Uses the default socket, because Testcontainers looks nowhere else, and leaves the machine's
+     * firewall unchanged: published ports go through Docker's own proxy.
      */
     private static Engine start() throws IOException {
         Path home = Files.createTempDirectory("taffrail-docker");
@@ -135,7 +134,7 @@ final class Engine {
         build("standalone", "taffrail");
     }
 
-    /** The image of a worker of Kafka Connect, whose jars are not those of the nodes. */
+    /** Builds the Kafka Connect worker image, whose jars differ from those of the nodes. */
     void buildConnect() throws IOException, InterruptedException {
         require(
                 Files.isDirectory(TREE.resolve("target/connect/lib")),
@@ -168,7 +167,7 @@ final class Engine {
         return Shell.run(environment, LONG, command);
     }
 
-    /** Docker Compose, as a plugin or as the program of old. */
+    /** Runs Docker Compose, as a plugin or as the legacy standalone program. */
     String compose(Map<String, String> variables, String... arguments)
             throws IOException, InterruptedException {
         boolean isPlugin = tryRun("docker", "compose", "version").exitCode() == 0;

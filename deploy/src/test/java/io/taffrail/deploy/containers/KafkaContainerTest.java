@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Timeout;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** The image in other people's tests: Testcontainers starts it as it starts Kafka's own. */
+/** The image in users' tests: Testcontainers starts it like Kafka's own image. */
 @Tag("system")
 @Tag("swarm")
 @Timeout(1800)
 class KafkaContainerTest {
 
     @Test
-    void testcontainersTakesTheImageForKafkas() throws Exception {
+    void testcontainersStartsTheImageAsAKafkaImage() throws Exception {
         Engine.withImages();
         DockerImageName image =
                 DockerImageName.parse("taffrail:" + Engine.VERSION)

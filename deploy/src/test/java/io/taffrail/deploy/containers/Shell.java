@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A command that was run in the source tree, and what it printed. */
+/** The exit code and output of a command that ran in the source tree. */
 public record Shell(int exitCode, String output) {
 
     public static Shell run(Map<String, String> environment, Duration limit, String... command)

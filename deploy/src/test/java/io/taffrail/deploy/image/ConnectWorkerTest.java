@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command of Kafka Connect's image, with a java that prints the settings that it gets. */
+/** The entry point of the Kafka Connect image, with a fake java that prints its settings. */
 class ConnectWorkerTest {
 
     private static final String WORKER = Path.of("connect", "worker").toAbsolutePath().toString();
@@ -48,7 +48,7 @@ class ConnectWorkerTest {
     }
 
     @Test
-    void aVariableGoesBeforeTheFileAndTheFileBeforeTheDefaults() throws Exception {
+    void aVariableOverridesTheFileWhichOverridesTheDefaults() throws Exception {
         Path file =
                 Files.writeString(
                         home.resolve("worker.properties"), "group.id=mine\ntasks.max=\\\n  7\n");
@@ -78,7 +78,7 @@ class ConnectWorkerTest {
     }
 
     @Test
-    void theClientsOfConnectorsSignInAsTheWorkerDoes() throws Exception {
+    void connectorClientsAuthenticateLikeTheWorker() throws Exception {
         Path client =
                 Files.writeString(
                         home.resolve("client.properties"),
@@ -95,7 +95,7 @@ class ConnectWorkerTest {
     }
 
     @Test
-    void aClientWithAProtocolOfItsOwnGetsNothingOfTheWorkersSignIn() throws Exception {
+    void aClientWithItsOwnProtocolInheritsNoCredentialsOfTheWorker() throws Exception {
         environment.put("CONNECT_SECURITY_PROTOCOL", "SASL_SSL");
         environment.put("CONNECT_SSL_TRUSTSTORE_TYPE", "PEM");
         environment.put("CONNECT_PRODUCER_SECURITY_PROTOCOL", "SSL");

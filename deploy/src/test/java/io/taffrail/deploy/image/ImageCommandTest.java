@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The images' command, with a java that only says how it was called. */
+/** The entry point of the images, with a fake java that only prints how it was called. */
 class ImageCommandTest {
 
     private static final Path BIN = Path.of("image", "bin").toAbsolutePath();
@@ -61,7 +61,7 @@ class ImageCommandTest {
     }
 
     @Test
-    void eachServiceIsItsMainClassOnTheClassPathAsItWasWrittenDown() throws Exception {
+    void eachServiceRunsItsMainClassWithTheRecordedClassPath() throws Exception {
         Map<String, String> services =
                 Map.of(
                         "controller", "io.taffrail.controller.app.ControllerApplication",
@@ -87,16 +87,19 @@ class ImageCommandTest {
                 .collect(Collectors.joining(":"));
     }
 
-    /** A node reads the variables of Kafka's images itself; this one is for who started it. */
+    /**
+     * A node reads the variables of Kafka's images itself. This one is for the program that waits
+     * for it.
+     */
     @Test
-    void whoStartsItAsKafkasImageGetsTheLineThatTheyWaitFor() throws Exception {
+    void startedAsAKafkaImageItPrintsKafkasReadyLine() throws Exception {
         assertThat(runScript("as-kafka"))
                 .endsWith("env TAFFRAIL_READYLINE=Transitioning from RECOVERY to RUNNING")
                 .contains("arg io.taffrail.standalone.Standalone");
     }
 
     @Test
-    void theFileWithUsersIsNamedAsForKafkasImageAndOtherOptionsAreKafkasOwn() throws Exception {
+    void onlyTheJaasFileIsTakenFromKafkaOpts() throws Exception {
         String file = "-Djava.security.auth.login.config=/etc/kafka/jaas.conf";
         environment.put("KAFKA_OPTS", "-Dzookeeper.sasl.client=true " + file);
 
@@ -104,12 +107,12 @@ class ImageCommandTest {
     }
 
     @Test
-    void aShellIsRunAsItIs() throws Exception {
+    void aShellIsRunUnchanged() throws Exception {
         assertThat(run("sh", "-c", "echo hello $1", "x", "there")).containsExactly("hello there");
     }
 
     @Test
-    void podsOfOneSetAreToldTheirNumberAndSumsWithIt() throws Exception {
+    void thePodIndexAndSumsWithItAreSubstituted() throws Exception {
         environment.put("TAFFRAIL_INDEX", "2");
         environment.put(
                 "TAFFRAIL_BROKER_FURTHERADVERTISED", "EXTERNAL://b-{index}.org:{30100+index}");
@@ -121,7 +124,7 @@ class ImageCommandTest {
     }
 
     @Test
-    void theRackIsReadFromWhatAnInitContainerHasWritten() throws Exception {
+    void theRackIsReadFromTheFileOfAnInitContainer() throws Exception {
         Path rack = Files.writeString(home.resolve("rack"), "eu-1a");
         environment.put("TAFFRAIL_RACK_FILE", rack.toString());
 
@@ -131,7 +134,7 @@ class ImageCommandTest {
     }
 
     @Test
-    void gatewaysWithoutANumberTakeOneByTheirNameThatLeavesRoomForKafkasClients() throws Exception {
+    void gatewaysWithoutAnIdDeriveOneInTheValidRangeFromTheirHostName() throws Exception {
         environment.put("HOSTNAME", "t-gateway-7d9f-abcde");
         int first = nodeId(run("gateway"));
         environment.put("HOSTNAME", "t-gateway-7d9f-fghij");

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A Java that only prints how it was called, and makes the start-up cache as an empty file. */
+/**
+ * A fake Java that only prints how it was called, and creates the startup cache as an empty file.
+ */
 record FakeJava(Path home) {
 
     private static final String PROGRAM =

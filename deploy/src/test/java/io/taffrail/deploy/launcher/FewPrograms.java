@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A folder for PATH with what the command needs, which every system has, and nothing else: no Java,
- * no Maven and no Node.
+ * A PATH directory with only the standard programs that the launcher needs: no Java, Maven or Node.
  */
 public final class FewPrograms {
 

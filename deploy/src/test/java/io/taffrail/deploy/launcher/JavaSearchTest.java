@@ -10,12 +10,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which Java the command takes, and what it says where there is none that will do. */
+/** Which Java the launcher selects, and its message if none is suitable. */
 class JavaSearchTest {
 
     @TempDir Path folder;
 
-    /** Looks in JAVA_HOME, in PATH, and then in these folders, in place of those of the system. */
+    /** Searches JAVA_HOME, PATH, and then these directories instead of the system's. */
     private Shell find(String javaHome, String path, String program)
             throws IOException, InterruptedException {
         return Shell.run(
@@ -32,7 +32,7 @@ class JavaSearchTest {
     }
 
     @Test
-    void javaHomeGoesBeforePathAndPathBeforeTheUsualFolders() throws Exception {
+    void javaHomePrecedesPathWhichPrecedesTheDefaultDirectories() throws Exception {
         String usual = java("jvm/a", "25.0.3");
         String onPath = java("b", "26-ea");
         String named = java("c", "25");
@@ -43,7 +43,7 @@ class JavaSearchTest {
     }
 
     @Test
-    void anOlderOneIsPassedOver() throws Exception {
+    void anOlderJavaIsSkipped() throws Exception {
         String old = java("old", "17.0.15");
         String usual = java("jvm/a", "25.0.3");
 
@@ -51,7 +51,7 @@ class JavaSearchTest {
     }
 
     @Test
-    void whereThereIsNoneTheMessageSaysWhatWasFoundAndHowToGetOne() throws Exception {
+    void withoutASuitableJavaTheMessageSaysWhatWasFoundAndHowToGetOne() throws Exception {
         String old = java("jvm/old", "17.0.15");
 
         Shell failed = find(old, "", "java");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a package makes the JVM's start-up cache, and when it uses it. */
+/** When a package creates the JVM's startup cache, and when it uses it. */
 class StartCacheTest {
 
     private static final String USED = "-XX:AOTCache=";
@@ -71,7 +71,7 @@ class StartCacheTest {
     }
 
     @Test
-    void theFirstStartDoesNotWaitForItAndTheNextOneHasIt() throws Exception {
+    void theFirstStartDoesNotWaitForTheCacheAndTheNextOneUsesIt() throws Exception {
         assertThat(run("up").output()).doesNotContain(USED);
         await().until(() -> caches().size() == 1);
 
@@ -80,7 +80,7 @@ class StartCacheTest {
     }
 
     @Test
-    void anotherJavaAndOtherJarsGetTheirOwn() throws Exception {
+    void anotherJavaAndOtherJarsGetTheirOwnCache() throws Exception {
         run("up");
         await().until(() -> caches().size() == 1);
 
@@ -94,14 +94,14 @@ class StartCacheTest {
     }
 
     @Test
-    void aClusterHasItBeforeItsNodesStart() throws Exception {
+    void aClusterCreatesTheCacheBeforeItsNodesStart() throws Exception {
         assertThat(run("cluster", "up").output()).contains("creating the startup cache");
         assertThat(caches()).hasSize(1);
         assertThat(run("cluster", "up").output()).doesNotContain("creating");
     }
 
     @Test
-    void whatStartsNoNodeMakesNone() throws Exception {
+    void commandsThatStartNoNodeCreateNoCache() throws Exception {
         run("topic", "list");
         run("up", "--help");
         run("broker", "list");
@@ -110,7 +110,7 @@ class StartCacheTest {
     }
 
     @Test
-    void itIsInTheFolderThatIsNamedOrNowhere() throws Exception {
+    void theCacheIsInTheConfiguredDirectoryOrDisabled() throws Exception {
         named = folder.resolve("elsewhere").toString();
         assertThat(run("cluster", "up").output()).contains("creating");
         assertThat(run("up").output()).contains(USED + named);
@@ -121,7 +121,7 @@ class StartCacheTest {
     }
 
     @Test
-    void aNodeStartsWhereItCannotBeKept() throws Exception {
+    void aNodeStartsEvenIfTheCacheCannotBeStored() throws Exception {
         Files.delete(cache);
 
         Shell started = run("up", "--http-port", "0");

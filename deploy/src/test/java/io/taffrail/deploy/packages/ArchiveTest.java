@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive on a machine that has a Java, and nothing of what builds Taffrail. */
+/** The archive on a machine that has Java but no build tools. */
 @Tag("system")
 class ArchiveTest {
 
@@ -49,7 +49,7 @@ class ArchiveTest {
         }
     }
 
-    /** Without what differs from one run to the next: times, topic ids, ports and the folder. */
+    /** Removes what differs between runs: times, topic ids, ports and the directory. */
     private static String timeless(String line) {
         return line.replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
                 .replaceAll("\\(\\d+\\.\\d s\\)", "(N s)")

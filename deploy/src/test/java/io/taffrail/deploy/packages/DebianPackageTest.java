@@ -15,11 +15,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Debian package, installed below a folder in place of the machine's own. */
+/** The Debian package, installed under a temporary root directory. */
 @Tag("system")
 class DebianPackageTest {
 
-    /** What release 0.1 kept of one record, 1 with the key customer-1, in the topic orders. */
+    /**
+     * The data of release 0.1 with one record in the topic orders: the value 1 with the key
+     * customer-1.
+     */
     private static final String DATA_OF_THE_RELEASE_BEFORE = "data-0.1.tar.gz";
 
     private static final String RECORDS =
@@ -30,14 +33,14 @@ class DebianPackageTest {
     private void dpkg(String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("dpkg", "--root=" + root));
         command.add("--log=" + root.resolve("dpkg.log"));
-        // There is no other package below this folder.
+        // No other package is installed under this root.
         command.addAll(List.of("--force-depends", "--force-script-chrootless"));
         command.addAll(List.of(words));
         Packages.run(Map.of(), command.toArray(String[]::new));
     }
 
     @Test
-    void itTakesOverTheDataOfTheReleaseBeforeAndNeverDeletesAny(@TempDir Path work)
+    void itKeepsTheDataOfThePreviousReleaseAndNeverDeletesAny(@TempDir Path work)
             throws Exception {
         Assumptions.assumeTrue(
                 "root".equals(System.getProperty("user.name")), "only root can install a package");
@@ -81,7 +84,7 @@ class DebianPackageTest {
         }
         List<Path> kept = files(data);
 
-        // As an upgrade does.
+        // Reinstall, as an upgrade does.
         dpkg("--install", file);
         assertThat(settings).hasContent("num.partitions=3");
         dpkg("--remove", "taffrail");
@@ -98,7 +101,7 @@ class DebianPackageTest {
         }
     }
 
-    /** It takes as long as all others here, and the package hardly changes. */
+    /** It takes as long as all other tests here, and the package rarely changes. */
     @Test
     @Tag("swarm")
     void lintianFindsNoError() throws Exception {

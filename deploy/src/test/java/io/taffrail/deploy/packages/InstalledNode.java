@@ -16,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code taffrail up} of a package, on free ports, with a PATH that has neither Maven nor Node. It
- * has the start-up cache of the tree, which takes half a minute to make: StartCacheTest tells when
- * a package makes its own.
+ * Runs a package's {@code taffrail up} on free ports, with a PATH that has neither Maven nor Node.
+ * It reuses the source tree's startup cache, which takes half a minute to create. StartCacheTest
+ * covers when a package creates its own.
  */
 final class InstalledNode implements AutoCloseable {
 
@@ -44,14 +44,14 @@ final class InstalledNode implements AutoCloseable {
         builder.environment().put("PATH", FewPrograms.PATH);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("TAFFRAIL_CACHE", "off");
-        // The JVM refuses to start when the cache does not fit.
+        // The JVM fails to start if the cache does not match.
         builder.environment().put("JDK_JAVA_OPTIONS", "'" + CACHE + "' -XX:AOTMode=on");
         process = builder.start();
         await().atMost(START).until(() -> !process.isAlive() || !firstLine().isEmpty());
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
     }
 
-    /** The line that says that it is up; empty before. */
+    /** The line that reports that the node is up, or empty until then. */
     String firstLine() throws IOException {
         return Files.readString(log)
                 .lines()
@@ -73,7 +73,7 @@ final class InstalledNode implements AutoCloseable {
                 .strip();
     }
 
-    /** As systemd stops it. */
+    /** Stops the node as systemd does. */
     @Override
     public void close() throws InterruptedException {
         process.destroy();

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 
-/** Both packages, made once for all tests from what `./taffrail build` has built. */
+/** Both packages, built once for all tests from the output of `./taffrail build`. */
 final class Packages {
 
     static final Path TREE = Path.of("..").toAbsolutePath().normalize();
@@ -24,7 +24,7 @@ final class Packages {
         return folder().resolve("taffrail-" + VersionTest.version() + "-" + platform() + ".tar.gz");
     }
 
-    /** Left out where dpkg-deb is missing. */
+    /** Skips the test if dpkg-deb is missing. */
     static Path debian() throws IOException, InterruptedException {
         Path file =
                 folder().resolve(

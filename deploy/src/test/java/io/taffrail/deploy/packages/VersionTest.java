@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The parent POM has the version. Builds copy it, except into these files, which people edit. */
+/**
+ * The parent POM has the version. Builds copy it, except into these files, which are edited
+ * manually.
+ */
 class VersionTest {
 
     private static final Path TREE = Path.of("..").toAbsolutePath().normalize();
@@ -41,7 +44,7 @@ class VersionTest {
     }
 
     @Test
-    void kafkaConnectIsOfTheKafkaThatIsTested() throws IOException {
+    void kafkaConnectHasTheTestedKafkaVersion() throws IOException {
         String pattern = "<kafka.version>([^<]+)</kafka.version>";
 
         assertThat(find("deploy/connect/pom.xml", pattern)).isEqualTo(find("pom.xml", pattern));

@@ -18,7 +18,7 @@ class ArchitectureTest {
                     .importPackages("io.taffrail.gateway");
 
     @Test
-    void theGatewayKnowsNoOtherService() {
+    void theGatewayDependsOnNoOtherService() {
         noClasses()
                 .should()
                 .dependOnClassesThat()
@@ -60,7 +60,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void streamsAndProducingKnowNoDoor() {
+    void streamsAndProducingDependOnNoApi() {
         noClasses()
                 .that()
                 .resideInAnyPackage(
@@ -77,7 +77,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void ofKafkasCoordinatorOnlyTheSchemasAreUsed() {
+    void onlyTheSchemasOfKafkasCoordinatorAreUsed() {
         noClasses()
                 .should()
                 .dependOnClassesThat(

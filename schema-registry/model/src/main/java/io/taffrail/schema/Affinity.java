@@ -19,7 +19,7 @@ public enum Affinity {
     /** The subject is named after the topic, with or without the record type. */
     TOPIC;
 
-    /** The endings of retry and dead-letter topics. */
+    /** The suffixes of retry and dead-letter topics. */
     private static final Pattern COPY_SUFFIX =
             Pattern.compile("(?i)[._-](dlq|dlt|dead[._-]?letters?|retry([._-]?\\d+)?)$");
 
@@ -65,7 +65,10 @@ public enum Affinity {
         return name.equals(original) || name.endsWith("." + original);
     }
 
-    /** Whether to decode data of that size. Eight bytes are more likely a long than a guess. */
+    /**
+     * Whether to decode data of that size. With only a possible relation, eight bytes are more
+     * likely a long.
+     */
     public boolean allows(int dataBytes) {
         return this == POSSIBLE ? dataBytes != Long.BYTES : this != NONE;
     }

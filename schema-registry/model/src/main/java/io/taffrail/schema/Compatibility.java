@@ -3,7 +3,7 @@ package io.taffrail.schema;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a new version of a subject must be able to do with the versions before it. */
+/** The compatibility that a new version of a subject must have with earlier versions. */
 public enum Compatibility {
     NONE(false, false, false),
     BACKWARD(true, false, false),
@@ -32,17 +32,17 @@ public enum Compatibility {
         return null;
     }
 
-    /** Whether the new schema must read what was written with the old one. */
+    /** Whether the new schema must be able to read data written with the old one. */
     public boolean readsOlder() {
         return readsOlder;
     }
 
-    /** Whether the old schema must read what is written with the new one. */
+    /** Whether the old schema must be able to read data written with the new one. */
     public boolean isReadByOlder() {
         return isReadByOlder;
     }
 
-    /** Whether that is so for all versions, and not for the latest alone. */
+    /** Whether the check applies to all earlier versions, not only the latest. */
     public boolean isTransitive() {
         return isTransitive;
     }

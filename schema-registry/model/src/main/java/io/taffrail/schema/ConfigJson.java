@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Settings as the value of their record, and as the API shows them. */
+/** The JSON form of settings, both in their stored record and in the API. */
 public final class ConfigJson {
 
     private static final String LEVEL = "compatibilityLevel";

@@ -22,7 +22,8 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
     }
 
     /**
-     * What a new version gets: omitted parts from the latest one, between defaults and overrides.
+     * The contract of a new version. Omitted parts are inherited from the latest version, and the
+     * result is layered between the defaults and the overrides.
      */
     public DataContract inherit(@Nullable RegisteredSchema latest, SubjectConfig config) {
         return new DataContract(
@@ -83,7 +84,7 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
         return name.isString() ? property(name.stringValue()) : null;
     }
 
-    /** Whether the metadata states the version's number. */
+    /** Whether the metadata specifies the version number. */
     public boolean hasVersion() {
         return property(VERSION) != null;
     }
@@ -106,7 +107,7 @@ public record DataContract(@Nullable String metadata, @Nullable String ruleSet) 
                 && tree(ruleSet).equals(tree(other.ruleSet));
     }
 
-    /** The same, where an omitted part matches any. */
+    /** Like {@link #isSameAs}, but an omitted part matches anything. */
     public boolean matches(RegisteredSchema schema) {
         return inherit(schema, SubjectConfig.NOTHING).isSameAs(schema);
     }

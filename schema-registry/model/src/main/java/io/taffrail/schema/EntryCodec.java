@@ -17,8 +17,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Records of the registry's topic, in the format of Confluent's, so that the topic can be copied in
- * both directions. The bytes of a key are the same in both, since the topic is compacted by them.
+ * Encodes the records of the registry's topic in Confluent's format, so that the topic can be
+ * copied in either direction. Keys are byte-identical to Confluent's, because the topic is
+ * compacted.
  */
 public final class EntryCodec {
 
@@ -32,10 +33,10 @@ public final class EntryCodec {
 
     private EntryCodec() {}
 
-    /** A record as it is stored; a null value removes the key. */
+    /** A stored record. A null value is a tombstone. */
     public record Stored(byte[] key, byte @Nullable [] value) {}
 
-    /** A record that is no entry of a registry. */
+    /** The record is not a valid registry entry. */
     public static final class UnreadableEntry extends Exception {
         private static final long serialVersionUID = 1L;
 

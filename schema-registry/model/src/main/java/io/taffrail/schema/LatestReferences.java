@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pins stored references with the version -1, which earlier releases wrote, to the version that was
- * the latest at their place in the log. A soft delete rewrites a version, and compaction then
+ * the latest at their position in the log. A soft delete rewrites a version, and compaction then
  * removes its original record. For such a version, the lower id counts as the earlier one.
  */
 final class LatestReferences {
@@ -19,7 +19,7 @@ final class LatestReferences {
                 .anyMatch(each -> each.pin() == Pin.INFERRED || !each.isPinned());
     }
 
-    /** A schema that is read from the log, as it is added to the image. */
+    /** Pins a schema that is read from the log, before it is added to the image. */
     static RegisteredSchema pin(RegistryImage image, RegisteredSchema schema) {
         if (!hasAny(schema)) {
             return schema;
@@ -60,8 +60,7 @@ final class LatestReferences {
     }
 
     /**
-     * A schema of the image after another entry.
-     *
+     * Pins a schema of the image again after another entry.
      * @param moved a deleted version whose original record is compacted away, or null
      */
     static RegisteredSchema repin(
@@ -92,7 +91,7 @@ final class LatestReferences {
                 : reference;
     }
 
-    /** The schema with its inferred versions as they are to be stored. */
+    /** The schema with its inferred versions marked as recorded, for storage. */
     static RegisteredSchema recorded(RegisteredSchema schema) {
         return schema.with(
                 schema.references().stream()

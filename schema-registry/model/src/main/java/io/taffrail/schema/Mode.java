@@ -3,15 +3,15 @@ package io.taffrail.schema;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What may be changed. */
+/** Determines which changes are allowed. */
 public enum Mode {
     READWRITE,
     READONLY,
-    /** Read-only, whatever single subjects say. */
+    /** Read-only, regardless of the modes of individual subjects. */
     READONLY_OVERRIDE,
-    /** Schemas come with their ids and versions, from another registry. */
+    /** Schemas are imported from another registry with their ids and versions. */
     IMPORT,
-    /** As {@link #IMPORT}, and lookups may be asked of the other registry. */
+    /** Like {@link #IMPORT}, but lookups may be forwarded to the other registry. */
     FORWARD;
 
     public static @Nullable Mode parse(String name) {

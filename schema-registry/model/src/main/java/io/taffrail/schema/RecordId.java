@@ -3,21 +3,23 @@ package io.taffrail.schema;
 import java.nio.ByteBuffer;
 
 /**
- * What stands before a record that was written with a schema: a zero byte and the schema's id, four
- * bytes long.
+ * The prefix of a record that was written with a schema: a zero byte and the four-byte schema id.
  */
 public final class RecordId {
 
     public static final int SIZE_BYTES = 5;
 
-    /** No id: the bytes do not begin with one. */
+    /** The bytes do not start with an id. */
     public static final int NONE = -1;
 
     private static final byte MAGIC = 0;
 
     private RecordId() {}
 
-    /** The id at the head of those bytes, or {@link #NONE}. JSON and text never begin so. */
+    /**
+     * The id at the start of the bytes, or {@link #NONE}. JSON and text never start with this
+     * prefix.
+     */
     public static int of(byte[] bytes, int from, int to) {
         if (to - from < SIZE_BYTES || bytes[from] != MAGIC) {
             return NONE;
@@ -30,7 +32,7 @@ public final class RecordId {
         return id < 0 ? NONE : id;
     }
 
-    /** The same of bytes in their usual order, the highest first. */
+    /** The variant for a buffer, which must be big-endian. */
     public static int of(ByteBuffer bytes, int from, int to) {
         if (to - from < SIZE_BYTES || bytes.get(from) != MAGIC) {
             return NONE;
@@ -39,7 +41,7 @@ public final class RecordId {
         return id < 0 ? NONE : id;
     }
 
-    /** Writes the head into the first bytes of a record. */
+    /** Writes the prefix into the first bytes of a record. */
     public static void put(byte[] record, int id) {
         record[0] = MAGIC;
         record[1] = (byte) (id >>> 24);

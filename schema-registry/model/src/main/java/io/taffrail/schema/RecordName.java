@@ -7,8 +7,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The names that schemas give to the records that they describe. Clients may name subjects after
- * them, instead of after topics.
+ * The record type names that schemas define. Clients may name subjects after them instead of after
+ * topics.
  */
 public final class RecordName {
 
@@ -37,7 +37,7 @@ public final class RecordName {
         }
     }
 
-    /** With its namespace; a type without a name has that of the type. */
+    /** The name with its namespace, or the type name for an unnamed type. */
     private static @Nullable String ofAvro(JsonNode schema) {
         if (schema.isString()) {
             return schema.stringValue();
@@ -51,7 +51,7 @@ public final class RecordName {
         return isFull ? name : namespace + "." + name;
     }
 
-    /** A file has several messages, any of which a record may be. */
+    /** A file may have several messages, and a record may be any of them. */
     private static boolean hasMessage(String file, String name) {
         Matcher declared = PACKAGE.matcher(file);
         String prefix = declared.find() ? declared.group(1) + "." : "";

@@ -1,23 +1,22 @@
 package io.taffrail.schema;
 
 /**
- * A schema that another one uses.
- *
- * @param name how the other schema names it: a type in Avro, a file in Protobuf, an address in JSON
- *     Schema
- * @param subject under which it is registered
- * @param version of that subject; -1 in a request for the latest
- * @param pin how the version is known
+ * A reference from one schema to another.
+ * @param name the name used by the referring schema: a type in Avro, a file in Protobuf, a URI in
+ * JSON Schema
+ * @param subject the subject of the referenced schema
+ * @param version its version; in a request, -1 means the latest
+ * @param pin how the version was determined
  */
 public record Reference(String name, String subject, int version, Pin pin) {
 
-    /** Earlier releases stored the version -1, which stays because it is part of the GUID. */
+    /** Earlier releases stored the version -1, which is kept because it is part of the GUID. */
     public enum Pin {
-        /** It is stored as the version. */
+        /** The version itself is stored. */
         NONE,
-        /** From the order of the log, which compaction can change. */
+        /** Inferred from the order of the log, which compaction can change. */
         INFERRED,
-        /** It is stored beside the -1. */
+        /** The version is stored in addition to the -1. */
         RECORDED
     }
 
@@ -34,7 +33,9 @@ public record Reference(String name, String subject, int version, Pin pin) {
         return pin == Pin.NONE ? version : -1;
     }
 
-    /** The full name of its subject, in a schema of that subject. */
+    /**
+     * The fully qualified name of the referenced subject, resolved against the referring subject.
+     */
     public String subjectFrom(String user) {
         return Subject.within(Subject.parse(user).context(), subject).text();
     }

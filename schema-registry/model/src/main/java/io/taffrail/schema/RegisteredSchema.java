@@ -5,15 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One version of a subject.
- *
- * @param subject its full name
- * @param version from 1
- * @param id what records carry; the same text has the same id in all subjects of a context
- * @param text in its canonical form
+ * @param subject the fully qualified name
+ * @param version starts at 1
+ * @param id the id that records carry; the same text has the same id in all subjects of a context
+ * @param text in canonical form
  * @param metadata as JSON, or null
  * @param ruleSet as JSON, or null
- * @param isDeleted whether it is deleted softly: its id still reads records
- * @param timestampMs when it was written, or -1 where that is not known
+ * @param isDeleted whether it is soft-deleted; its id can still be used to read records
+ * @param timestampMs when it was written, or -1 if unknown
  */
 public record RegisteredSchema(
         String subject,
@@ -50,7 +49,7 @@ public record RegisteredSchema(
                 timestampMs);
     }
 
-    /** What makes it another schema when it changes. */
+    /** The parts that determine the schema's identity. */
     public SchemaContent content() {
         return new SchemaContent(type, text, references, metadata, ruleSet);
     }

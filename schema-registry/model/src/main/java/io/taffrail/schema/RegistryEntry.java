@@ -6,36 +6,36 @@ import org.jspecify.annotations.Nullable;
 /** One record of the registry's topic, which changes the image. */
 public sealed interface RegistryEntry {
 
-    /** A version of a subject as it is from now on. */
+    /** The new state of a version of a subject. */
     record SchemaWritten(RegisteredSchema schema) implements RegistryEntry {}
 
-    /** A version is deleted for good. */
+    /** A version is permanently deleted. */
     record SchemaRemoved(String subject, int version) implements RegistryEntry {}
 
-    /** The versions of a subject up to that one are deleted softly. */
+    /** The versions of a subject up to the given one are soft-deleted. */
     record SubjectDeleted(String subject, int lastVersion) implements RegistryEntry {}
 
-    /** What was deleted softly in that subject or context is deleted for good. */
+    /** The soft-deleted versions in the subject or context are permanently deleted. */
     record SubjectCleared(@Nullable String subject) implements RegistryEntry {}
 
     /**
      * @param subject a subject or context, or null for the whole registry
-     * @param config null when the settings are as in the next wider one again
+     * @param config null to inherit the settings of the enclosing scope again
      */
     record ConfigWritten(@Nullable String subject, @Nullable SubjectConfig config)
             implements RegistryEntry {}
 
-    /** The same of a mode. */
+    /** Sets or removes a mode, with the same scopes as {@link ConfigWritten}. */
     record ModeWritten(@Nullable String subject, @Nullable Mode mode) implements RegistryEntry {}
 
     record ContextWritten(String context, boolean isRemoved) implements RegistryEntry {}
 
     /**
-     * The highest ids so far, by context. Deleted schemas take their ids out of the log, and an id
-     * must not come back with another schema.
+     * The highest ids so far, by context. Deleting a schema removes its id from the log, and an id
+     * must not be reused for another schema.
      */
     record IdsReserved(Map<String, Integer> lastIds) implements RegistryEntry {}
 
-    /** What this build has no use for; it stays in the topic. */
+    /** An entry that this build ignores. It stays in the topic. */
     record Other(String kind) implements RegistryEntry {}
 }

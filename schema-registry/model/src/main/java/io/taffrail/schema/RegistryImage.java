@@ -19,8 +19,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * All that is registered, after some entries of the log. Immutable: {@link #evolve} gives the next
- * one, and is the only code that changes what is registered.
+ * The state of the registry after a prefix of its log. Immutable: {@link #evolve} returns the next
+ * image, and is the only code that changes the state.
  */
 public final class RegistryImage {
 
@@ -33,7 +33,7 @@ public final class RegistryImage {
                     TreePSet.empty(),
                     TreePSet.empty());
 
-    /** Stands for the whole registry among the names that have settings. */
+    /** The key of the registry-wide settings. */
     private static final String ALL = "";
 
     private final TreePMap<String, TreePMap<Integer, RegisteredSchema>> subjects;
@@ -187,7 +187,7 @@ public final class RegistryImage {
         return next;
     }
 
-    /** Whether the subject is meant by that name of a subject, of a context, or of none. */
+    /** Whether the subject is in the scope of the name: a subject, a context, or null for all. */
     private static boolean isWithin(String subject, @Nullable String name) {
         if (name == null || subject.equals(name)) {
             return true;
@@ -196,12 +196,12 @@ public final class RegistryImage {
         return wanted.name().isEmpty() && wanted.context().equals(Subject.parse(subject).context());
     }
 
-    /** The names of all subjects in their order, also of those that are deleted softly. */
+    /** The sorted names of all subjects, including soft-deleted ones. */
     public SortedSet<String> subjects() {
         return subjects.keySet();
     }
 
-    /** How many versions of all subjects are not deleted. */
+    /** The number of versions that are not deleted, across all subjects. */
     public long schemaCount() {
         return subjects.values().stream()
                 .flatMap(versions -> versions.values().stream())
@@ -209,7 +209,7 @@ public final class RegistryImage {
                 .count();
     }
 
-    /** The versions of a subject in their order, also the deleted ones. */
+    /** The versions of a subject in order, including soft-deleted ones. */
     public SortedMap<Integer, RegisteredSchema> versions(String subject) {
         TreePMap<Integer, RegisteredSchema> versions = subjects.get(subject);
         return versions == null ? TreePMap.empty() : versions;
@@ -229,19 +229,19 @@ public final class RegistryImage {
         return latest;
     }
 
-    /** Whether a subject that the name stands for has a version that is not deleted. */
+    /** Whether any subject in the scope of the name has a version that is not deleted. */
     public boolean hasAnySubject(@Nullable String name) {
         return subjects.keySet().stream()
                 .anyMatch(subject -> isWithin(subject, name) && hasSubject(subject));
     }
 
-    /** By id, also when its subjects are deleted softly; null when it is not known. */
+    /** Finds a schema by id, even if its subjects are soft-deleted; null if it is unknown. */
     public @Nullable RegisteredSchema schema(String context, int id) {
         SchemaIds.Place place = ids.anyPlace(context, id);
         return place == null ? null : versions(place.subject()).get(place.version());
     }
 
-    /** Where that schema is registered, in the order of the subjects. */
+    /** The versions that have the id, sorted by subject. */
     public List<RegisteredSchema> versionsOf(String context, int id) {
         return ids.places(context, id).stream()
                 .map(place -> versions(place.subject()).get(place.version()))
@@ -263,12 +263,12 @@ public final class RegistryImage {
         return ids.idsOf(context, guid).stream().findFirst().orElse(null);
     }
 
-    /** The highest id that any schema of the context has or had; 0 for none. */
+    /** The highest id ever used in the context; 0 if there is none. */
     public int lastId(String context) {
         return ids.lastId(context);
     }
 
-    /** The ids that schemas have or had, by context. */
+    /** The highest id ever used in each context. */
     public java.util.Map<String, Integer> lastIds() {
         return ids.lastIds();
     }
@@ -287,7 +287,7 @@ public final class RegistryImage {
                 .toList();
     }
 
-    /** The versions to write again, so that compaction cannot change what they refer to. */
+    /** The versions to rewrite, so that compaction cannot change what they refer to. */
     public List<RegisteredSchema> withPinsToRecord() {
         return usersOfLatest.stream()
                 .flatMap(subject -> versions(subject).values().stream())
@@ -296,7 +296,7 @@ public final class RegistryImage {
                 .toList();
     }
 
-    /** The subject that a name stands for: its alias, or else itself. */
+    /** The target of the subject's alias, or else the subject itself. */
     public String resolve(String subject) {
         SubjectConfig config = configs.get(subject);
         String alias = config == null || subject.isEmpty() ? null : config.alias();
@@ -305,7 +305,7 @@ public final class RegistryImage {
                 : Subject.within(Subject.parse(subject).context(), alias).text();
     }
 
-    /** The subjects of a context that have a mode of their own. */
+    /** The subjects of a context that have their own mode. */
     public List<String> subjectsWithMode(String context) {
         return modes.keySet().stream()
                 .map(Subject::parse)
@@ -315,17 +315,19 @@ public final class RegistryImage {
                 .toList();
     }
 
-    /** The contexts that have or had subjects, without the default one. */
+    /** The contexts that have or had subjects, excluding the default context. */
     public SortedSet<String> contexts() {
         return contexts;
     }
 
-    /** The settings that a subject or context has itself; null for those of the registry. */
+    /**
+     * The settings set directly on a subject or context. A null name selects those of the registry.
+     */
     public @Nullable SubjectConfig config(@Nullable String subject) {
         return configs.get(subject == null ? ALL : subject);
     }
 
-    /** The mode that a subject or context has itself; null for that of the registry. */
+    /** The mode set directly on a subject or context. A null name selects that of the registry. */
     public @Nullable Mode mode(@Nullable String subject) {
         return modes.get(subject == null ? ALL : subject);
     }

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a schema says, wherever it is registered. Equal ones share their id. */
+/** The content of a schema, independent of where it is registered. Equal contents share an id. */
 public record SchemaContent(
         SchemaType type,
         String text,
@@ -21,14 +21,14 @@ public record SchemaContent(
         references = List.copyOf(references);
     }
 
-    /** Whether both are the same schema, however their references were pinned. */
+    /** Whether both are the same schema, regardless of how their references were pinned. */
     public boolean isSameAs(SchemaContent other) {
         return hasDefinitionOf(other)
                 && Objects.equals(metadata, other.metadata)
                 && Objects.equals(ruleSet, other.ruleSet);
     }
 
-    /** The same, apart from metadata and rules. */
+    /** Like {@link #isSameAs}, but ignores metadata and rules. */
     public boolean hasDefinitionOf(SchemaContent other) {
         return type == other.type && text.equals(other.text) && pinned().equals(other.pinned());
     }

@@ -9,7 +9,7 @@ import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePSet;
 
-/** Which schema has which id. Immutable. */
+/** The index of schemas by id. Immutable. */
 final class SchemaIds {
 
     static final SchemaIds EMPTY =

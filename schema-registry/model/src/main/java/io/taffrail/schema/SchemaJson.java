@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A version of a subject as the value of its record. */
+/** The JSON value of the record that stores a version of a subject. */
 final class SchemaJson {
 
     private static final long UNKNOWN = -1;
@@ -22,7 +22,7 @@ final class SchemaJson {
                         .put("subject", schema.subject())
                         .put("version", schema.version())
                         .put("id", schema.id());
-        // Where it is missing, a schema is Avro; registries from before other types know no type.
+        // A schema without a type is Avro, because older registries support no other type.
         if (schema.type() != SchemaType.AVRO) {
             value.put("schemaType", schema.type().name());
         }

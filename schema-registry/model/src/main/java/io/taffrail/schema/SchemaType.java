@@ -3,13 +3,13 @@ package io.taffrail.schema;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The languages that schemas are written in, under the names that clients use. */
+/** The schema languages, under the names that clients use. */
 public enum SchemaType {
     AVRO,
     JSON,
     PROTOBUF;
 
-    /** By its name in any case, or null. Without a name it is Avro. */
+    /** Parses a case-insensitive name, or returns null. A missing name means Avro. */
     public static @Nullable SchemaType parse(@Nullable String name) {
         if (name == null || name.isBlank()) {
             return AVRO;

@@ -3,16 +3,15 @@ package io.taffrail.schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a subject. Each context has subjects and ids of its own; outside of the default one a
- * name is written {@code :.context:name}. A name may be empty, and then stands for its context.
- *
- * @param context begins with a dot, and is only that for the default one
+ * The name of a subject. Each context has its own subjects and ids. Outside the default context, a
+ * name is written {@code :.context:name}. An empty name refers to the context itself.
+ * @param context starts with a dot; the default context is only a dot
  */
 public record Subject(String context, String name) {
 
     public static final String DEFAULT_CONTEXT = ".";
 
-    /** Settings under this context hold where no other has any. */
+    /** The settings of this context apply if no narrower scope has any. */
     public static final String GLOBAL_CONTEXT = ".__GLOBAL";
 
     private static final String GLOBAL_NAME = "__GLOBAL";
@@ -28,13 +27,13 @@ public record Subject(String context, String name) {
                 : new Subject(text.substring(1, colon), text.substring(colon + 1));
     }
 
-    /** A name that a reference or a path gives, within the context of what surrounds it. */
+    /** Resolves a name from a reference or a path against the enclosing context. */
     public static Subject within(String context, String text) {
         Subject subject = parse(text);
         return subject.isInDefaultContext() ? new Subject(context, subject.name) : subject;
     }
 
-    /** The context that such a text names, with or without its dot and colons; null if none. */
+    /** Parses a context name, with or without its dot and colons; null if it is invalid. */
     public static @Nullable String parseContext(String text) {
         String name = text.startsWith(":") ? text.substring(1) : text;
         name = name.endsWith(":") ? name.substring(0, name.length() - 1) : name;
@@ -55,7 +54,7 @@ public record Subject(String context, String name) {
                 && !context.equals(GLOBAL_CONTEXT);
     }
 
-    /** As it is stored and shown. */
+    /** The name as it is stored and displayed. */
     public String text() {
         return isInDefaultContext() ? name : ":" + context + ":" + name;
     }

@@ -4,13 +4,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a subject, a context or the whole registry; what is null is as in the next wider
- * one.
- *
+ * The settings of a subject, a context or the whole registry. A null setting is inherited from the
+ * enclosing scope.
  * @param compatibility the rule for new versions
  * @param normalize whether schemas are normalized before they are compared and stored
- * @param alias the subject that is meant where this one is named
- * @param further the other settings, as JSON by their names
+ * @param alias the subject that this name resolves to
+ * @param further the other settings, as JSON by name
  */
 public record SubjectConfig(
         @Nullable Compatibility compatibility,
@@ -24,7 +23,7 @@ public record SubjectConfig(
         further = Map.copyOf(further);
     }
 
-    /** The same with that level. */
+    /** Returns a copy with the compatibility level. */
     public SubjectConfig with(@Nullable Compatibility level) {
         return new SubjectConfig(level, normalize, alias, further);
     }

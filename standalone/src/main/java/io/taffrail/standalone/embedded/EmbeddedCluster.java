@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A running cluster of one node, which deletes its data when it is closed. */
+/** A running single-node cluster, which deletes its data when it is closed. */
 public final class EmbeddedCluster implements AutoCloseable {
 
     private final NodeProcess process;
@@ -47,25 +47,24 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    /** Where Kafka clients connect, such as {@code 127.0.0.1:41234}. */
+    /** The address for Kafka clients, such as {@code 127.0.0.1:41234}. */
     public String bootstrapServers() {
         return bootstrapServers;
     }
 
-    /** Where REST, SSE and WebSocket begin, such as {@code http://127.0.0.1:41235}. */
+    /** The base URL for REST, SSE and WebSocket, such as {@code http://127.0.0.1:41235}. */
     public String httpUrl() {
         return httpUrl;
     }
 
-    /** Its data directory, which is deleted when it is closed. */
+    /** The data directory, which is deleted when the cluster is closed. */
     public Path dataDirectory() {
         return Path.of(dataDirectory);
     }
 
     /**
      * Creates a topic, and waits until it exists.
-     *
-     * @throws IllegalStateException when it cannot be created, with the cluster's reason
+     * @throws IllegalStateException if it cannot be created, with the cluster's reason
      */
     public void createTopic(String topic, int partitions) {
         try {
@@ -75,7 +74,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    /** Stops it, deletes its data and restores the system properties. */
+    /** Stops the cluster, deletes its data and restores the system properties. */
     @Override
     public void close() throws IOException {
         propertiesBefore.forEach((property, before) -> {

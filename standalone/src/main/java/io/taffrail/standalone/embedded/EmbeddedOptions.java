@@ -9,9 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The options of an embedded cluster, as {@link EmbeddedTaffrail} says it.
- *
- * @throws IllegalArgumentException when an option is invalid, with a message that names it
+ * The options of an embedded cluster, as described in {@link EmbeddedTaffrail}.
+ * @throws IllegalArgumentException if an option is invalid, with a message that names it
  */
 record EmbeddedOptions(
         List<String> topics,
@@ -86,7 +85,7 @@ record EmbeddedOptions(
         return properties;
     }
 
-    /** As {@code taffrail up} takes them. */
+    /** The options as arguments of {@code taffrail up}. */
     List<String> arguments() {
         List<String> arguments = new ArrayList<>();
         arguments.addAll(List.of("--kafka-port", Integer.toString(kafkaPort)));

@@ -9,10 +9,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A Taffrail cluster for the tests of this class. It starts before the first test, on free ports,
- * and ends after the last one, which also deletes its data. It resembles spring-kafka's
- * {@code @EmbeddedKafka}; there is always one broker. Tests and their constructors may take an
- * {@link EmbeddedCluster} as a parameter.
+ * Runs a Taffrail cluster for the tests of this class. It starts on free ports before the first
+ * test, and stops and deletes its data after the last one. It resembles spring-kafka's {@code
+ * @EmbeddedKafka}, but always has one broker. Tests and their constructors may take an {@link
+ * EmbeddedCluster} as a parameter.
  */
 @Documented
 @Inherited
@@ -21,12 +21,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TaffrailExtension.class)
 public @interface EmbeddedTaffrail {
 
-    /** Topics that exist when the first test begins. */
+    /** The topics to create before the first test. */
     String[] topics() default {};
 
-    /**
-     * The number of partitions of these topics, and of topics that are created by the first write.
-     */
+    /** The number of partitions of these topics, and of automatically created topics. */
     int partitions() default 2;
 
     /** Kafka's broker settings, each as {@code name=value}. */
@@ -38,12 +36,12 @@ public @interface EmbeddedTaffrail {
      */
     String bootstrapServersProperty() default "spring.kafka.bootstrap-servers";
 
-    /** The same for the address of REST, SSE and WebSocket; empty for none. */
+    /** A system property that is set to the HTTP URL in the same way; empty for none. */
     String httpUrlProperty() default "";
 
-    /** For Kafka clients; 0 takes a free one. */
+    /** The port for Kafka clients; 0 picks a free port. */
     int kafkaPort() default 0;
 
-    /** For HTTP; 0 takes a free one. */
+    /** The HTTP port; 0 picks a free port. */
     int httpPort() default 0;
 }

@@ -21,7 +21,7 @@ import java.util.jar.JarFile;
 
 /**
  * The jars of the node. The embedded jar contains them as files, and the first test that uses it
- * unpacks them into the user's cache folder. Several processes may do so at once.
+ * unpacks them into the user's cache directory. Several processes may do so concurrently.
  */
 final class NodeClassPath {
 
@@ -33,8 +33,7 @@ final class NodeClassPath {
 
     /**
      * The options of the JVM that runs the node.
-     *
-     * @param instead a folder for the jars when there is no cache folder to write to
+     * @param instead the directory for the jars if there is no writable cache directory
      */
     static List<String> options(Path instead, Clock clock) throws IOException {
         Path code = ownCode();
@@ -51,21 +50,21 @@ final class NodeClassPath {
 
     private static List<String> options(JarFile jar, Path cache, Path instead, Clock clock)
             throws IOException {
-        // A user without a home has "?" for one.
+        // The home directory of a user who has none is "?".
         if (cache.isAbsolute()) {
             try {
                 Path folder = unpack(jar, cache, clock);
                 return List.of(
                         "-cp",
                         folder + File.separator + "*",
-                        // The JVM keeps the loaded classes there when it ends: the next start takes
-                        // half of the time.
+                        // The JVM archives the loaded classes there when it exits, which halves the
+                        // next startup time.
                         "-XX:+AutoCreateSharedArchive",
                         "-XX:SharedArchiveFile=" + folder.resolve("classes.jsa"),
                         "-Xlog:cds*=off",
                         "-Xlog:aot*=off");
             } catch (IOException e) {
-                // Then the folder of this process will do, at the cost of unpacking each time.
+                // Fall back to this process's directory, at the cost of unpacking every time.
             }
         }
         return List.of("-cp", unpack(jar, instead, clock) + File.separator + "*");
@@ -91,7 +90,7 @@ final class NodeClassPath {
                 : Path.of(chosen, "taffrail");
     }
 
-    /** Gives the folder with the jars of this build. */
+    /** Returns the directory with the jars of this build. */
     static Path unpack(JarFile jar, Path parent, Clock clock) throws IOException {
         List<JarEntry> packed = packed(jar);
         Path folder = parent.resolve(FOLDER + build(packed));
@@ -101,7 +100,7 @@ final class NodeClassPath {
         }
         for (JarEntry entry : packed) {
             Path file = folder.resolve(entry.getName().substring(PACKED.length()));
-            // What was deleted since, or was cut off by a full disk, is unpacked again.
+            // Unpack a file again if it was deleted, or truncated by a full disk.
             if (!Files.exists(file) || Files.size(file) != entry.getSize()) {
                 unpack(jar, entry, file);
             }
@@ -110,7 +109,7 @@ final class NodeClassPath {
         return folder;
     }
 
-    /** Each build has a folder of 120 MB, and nothing else deletes those of old ones. */
+    /** Each build has a directory of 120 MB, and nothing else deletes those of old builds. */
     private static void deleteUnused(Path parent, Clock clock) throws IOException {
         Instant unusedSince = clock.instant().minus(KEPT_UNUSED);
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, FOLDER + "*")) {
@@ -139,7 +138,7 @@ final class NodeClassPath {
         }
     }
 
-    /** Differs between builds, also between those of one version. */
+    /** A hash that differs between builds, even of the same version. */
     private static String build(List<JarEntry> packed) {
         int hash = 0;
         for (JarEntry entry : packed) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** The JDK that runs the node. That of the tests may be older. */
+/** Finds the JDK that runs the node. The JDK of the tests may be older. */
 final class NodeJdk {
 
     private static final int REQUIRED = 25;
@@ -16,14 +16,14 @@ final class NodeJdk {
     private NodeJdk() {}
 
     /**
-     * @throws IllegalStateException when there is none, with the remedy
+     * @throws IllegalStateException if there is none, with the remedy
      */
     static Path home() {
         return home(System.getenv(VARIABLE), Path.of(System.getProperty("java.home")));
     }
 
     /**
-     * @param chosen by the user, or null
+     * @param chosen the home directory that the user has set, or null
      */
     static Path home(@Nullable String chosen, Path ofTests) {
         if (chosen != null && !chosen.isBlank()) {
@@ -45,7 +45,7 @@ final class NodeJdk {
         return ofTests;
     }
 
-    /** From the file that every JDK has in its folder; 0 without one. */
+    /** The version in the JDK's release file; 0 if there is no such file. */
     private static int version(Path home) {
         var release = new Properties();
         try (Reader file = Files.newBufferedReader(home.resolve("release"))) {

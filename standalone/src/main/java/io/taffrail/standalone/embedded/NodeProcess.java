@@ -16,21 +16,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process in which nodes run. The first cluster starts it. It ends with the process of the
- * tests, so that later clusters find it warm.
+ * The process in which nodes run. The first cluster starts it. It lives as long as the test
+ * process, so that later clusters start in a warm JVM.
  */
 final class NodeProcess {
 
     private static final String MAIN = "io.taffrail.standalone.NodesOfTests";
 
     /**
-     * Of the environment, only what every program needs: a node takes settings from variables such
-     * as SPRING_PROFILES_ACTIVE, which are meant for the tested program.
+     * Only essential environment variables are passed on. A node would read settings from variables
+     * such as SPRING_PROFILES_ACTIVE, which are meant for the program under test.
      */
     private static final Set<String> VARIABLES =
             Set.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "SystemRoot", "SYSTEMROOT");
 
-    /** The node names the options of {@code taffrail up}, and users know those of the cluster. */
+    /**
+     * Maps the options of {@code taffrail up} in the node's messages to the embedded cluster's
+     * option names.
+     */
     private static final Map<String, String> NAMES =
             Map.of(
                     "--kafka-port", "kafkaPort",
@@ -71,7 +74,7 @@ final class NodeProcess {
         Path files = Files.createTempDirectory("taffrail-embedded");
         List<String> command = new ArrayList<>(List.of(java.toString()));
         String heap = System.getenv().getOrDefault("TAFFRAIL_HEAP", "512m");
-        // As the launcher does, but with the first compiler alone, with which tests start sooner.
+        // The launcher's options, but with only C1, so that tests start sooner.
         command.addAll(
                 List.of(
                         "-XX:+UseSerialGC",
@@ -92,7 +95,7 @@ final class NodeProcess {
         return new NodeProcess(builder.start());
     }
 
-    /** Shows the warnings of the nodes among the output of the tests. */
+    /** Copies the nodes' warnings to the test output. */
     private static void show(BufferedReader lines) {
         try (lines) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -112,11 +115,10 @@ final class NodeProcess {
     }
 
     /**
-     * Starts a node and waits until it serves.
-     *
-     * @param options as {@code taffrail up} takes them
-     * @return its data directory, and its addresses for Kafka and HTTP
-     * @throws IllegalStateException when it cannot start, with the reason
+     * Starts a node and waits until it is ready.
+     * @param options the arguments of {@code taffrail up}
+     * @return its data directory, and its Kafka and HTTP addresses
+     * @throws IllegalStateException if it cannot start, with the reason
      */
     List<String> start(List<String> options) throws IOException {
         List<String> request = new ArrayList<>(List.of("start"));

@@ -42,17 +42,17 @@ public final class TaffrailExtension
         this.options = options;
     }
 
-    /** As {@link EmbeddedTaffrail#topics}; more of them. */
+    /** Adds topics; see {@link EmbeddedTaffrail#topics}. */
     public TaffrailExtension withTopics(String... topics) {
         return new TaffrailExtension(chosen().withTopics(topics));
     }
 
-    /** As {@link EmbeddedTaffrail#partitions}. */
+    /** See {@link EmbeddedTaffrail#partitions}. */
     public TaffrailExtension withPartitions(int partitions) {
         return new TaffrailExtension(chosen().withPartitions(partitions));
     }
 
-    /** As {@link EmbeddedTaffrail#brokerProperties}; one more of them. */
+    /** Adds a setting; see {@link EmbeddedTaffrail#brokerProperties}. */
     public TaffrailExtension withBrokerProperty(String name, String value) {
         return new TaffrailExtension(chosen().withBrokerProperty(name, value));
     }
@@ -76,7 +76,7 @@ public final class TaffrailExtension
         return cluster;
     }
 
-    /** Before {@link #beforeAll} where one instance is made for the whole class. */
+    /** Runs before {@link #beforeAll} if one test instance is created for the whole class. */
     @Override
     public void preConstructTestInstance(
             TestInstanceFactoryContext factory, ExtensionContext context) {
@@ -90,7 +90,7 @@ public final class TaffrailExtension
 
     private void startOnce(ExtensionContext context) {
         if (context.getStore(NAMESPACE).get(this) != null) {
-            // That of the class around.
+            // The enclosing class has already started the cluster.
             return;
         }
         try {
@@ -116,7 +116,7 @@ public final class TaffrailExtension
 
     @Override
     public void afterAll(ExtensionContext context) throws Exception {
-        // Only the cluster that this class has started, and not one of an enclosing class.
+        // Close only the cluster that this class started, not that of an enclosing class.
         EmbeddedCluster own = context.getStore(NAMESPACE).remove(this, EmbeddedCluster.class);
         if (own != null) {
             running = null;

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a topic over HTTP. It uses the JDK's first HTTP client, which leaves no thread behind in
- * the process of the tests.
+ * Creates a topic over HTTP. It uses HttpURLConnection, which leaves no thread behind in the test
+ * process.
  */
 record TopicRequest(String topic, int partitions) {
 
@@ -22,7 +22,7 @@ record TopicRequest(String topic, int partitions) {
     private record Answer(int status, String text) {}
 
     /**
-     * @throws IllegalStateException when the topic cannot be created, with the cluster's reason
+     * @throws IllegalStateException if the topic cannot be created, with the cluster's reason
      */
     void send(String httpUrl) throws IOException {
         String clusters = httpUrl + "/v3/clusters";

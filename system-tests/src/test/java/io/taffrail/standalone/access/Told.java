@@ -11,8 +11,9 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.network.RequestConvertToJson;
 
 /**
- * What an answer says about rights: its errors, what it shows by name, and whether to wait. The
- * rest differs from cluster to cluster. Lists are in order, since Kafka's are in none.
+ * The parts of a response that depend on authorization: its errors, the names it reveals, and
+ * whether it throttles. The rest differs between clusters. Lists are sorted, because Kafka's are
+ * unordered.
  */
 final class Told {
 
@@ -41,7 +42,7 @@ final class Told {
                     "iterations",
                     "numPartitions");
 
-    /** Lists of what is not about rights. */
+    /** Lists that are unrelated to authorization. */
     private static final Set<String> OTHERS =
             Set.of("brokers", "configs", "members", "synonyms", "nodes", "logDirs", "endpoints");
 

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Kafka's producer commits one transaction, aborts one and leaves one open: each door of a node
- * shows the first only, and the commands show the last and end it.
+ * Kafka's producer commits one transaction, aborts one and leaves one open. Every API of a node
+ * returns only the first, and the commands show the open one and end it.
  */
 @Tag("system")
 class CommittedRecordsTest {
@@ -63,7 +63,7 @@ class CommittedRecordsTest {
         begin("open");
     }
 
-    /** The transactional id, which is the record's value too. */
+    /** The transactional id is also the record's value. */
     private static KafkaProducer<String, String> begin(String id) throws Exception {
         var producer = producer(id);
         producer.beginTransaction();
@@ -117,12 +117,12 @@ class CommittedRecordsTest {
         "/topics/transacted/table,application/json",
         "/topics/transacted/table/key,application/json"
     })
-    void aReadHasTheCommittedRecordOnly(String path, String type) throws Exception {
+    void aReadReturnsOnlyTheCommittedRecord(String path, String type) throws Exception {
         assertThat(values(ask("GET", path, "", "Accept", type))).containsExactly("committed");
     }
 
     @Test
-    void aReaderOfAllSeesEachOfThem() throws Exception {
+    void anUncommittedReadReturnsAllRecords() throws Exception {
         String path = "/topics/transacted/records?isolation=uncommitted";
         assertThat(values(ask("GET", path, ""))).containsExactly("committed", "aborted", "open");
     }
@@ -180,10 +180,10 @@ class CommittedRecordsTest {
         return command.output();
     }
 
-    /** The last offset that it can reach has the end of the aborted transaction. */
+    /** The last offset that the consumer can reach is the abort marker. */
     @Test
-    void theLastRecordIsFoundBehindWhatWasAborted() {
-        // In a process of its own, since it does not print through System.out.
+    void theLastRecordIsFoundBeforeAnAbortedTransaction() {
+        // In a separate process, because the command does not print through System.out.
         Program consumed =
                 Program.run(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -200,7 +200,7 @@ class CommittedRecordsTest {
     }
 
     @Test
-    void theCommandsShowWhatIsOpenAndEndIt() throws Exception {
+    void theCommandsShowAndEndTheOpenTransaction() throws Exception {
         String http = "--http=" + Node.shared().httpUrl();
         String brokers = "--brokers=" + Node.shared().bootstrapServers();
         assertThat(run("consume", TOPIC, brokers, http, "--search", "key=key"))

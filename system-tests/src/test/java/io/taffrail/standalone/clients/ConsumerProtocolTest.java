@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kafka's own consumer, by the protocol of KIP-848. */
+/** Kafka's own consumer, with the KIP-848 protocol. */
 @Tag("system")
 @Tag("smoke")
 class ConsumerProtocolTest {
@@ -45,7 +45,7 @@ class ConsumerProtocolTest {
     }
 
     @Test
-    void twoConsumersShareATopicAndTheOneThatStaysTakesOver() throws Exception {
+    void twoConsumersShareATopicAndTheRemainingOneTakesOver() throws Exception {
         create("kip848-shared", 6);
         try (var first = consumer("kip848-shared-group")) {
             first.subscribe(List.of("kip848-shared"));
@@ -75,7 +75,7 @@ class ConsumerProtocolTest {
     }
 
     @Test
-    void whatWasCommittedIsNotReadAgain() throws Exception {
+    void committedRecordsAreNotReadAgain() throws Exception {
         create("kip848-committed", 3);
         produce("kip848-committed", 30);
         List<String> read = new ArrayList<>();
@@ -95,7 +95,7 @@ class ConsumerProtocolTest {
     }
 
     @Test
-    void aPatternFollowsTopicsAsTheyComeAndGrow() throws Exception {
+    void aPatternFollowsNewTopicsAndPartitions() throws Exception {
         create("kip848-pattern-one", 1);
         try (var consumer = consumer("kip848-pattern-group");
                 var admin = admin()) {
@@ -113,7 +113,7 @@ class ConsumerProtocolTest {
     }
 
     @Test
-    void aStaticMemberComesBackToItsPartitions() throws Exception {
+    void aReturningStaticMemberKeepsItsPartitions() throws Exception {
         create("kip848-static", 4);
         try (var other = consumer("kip848-static-group")) {
             Set<TopicPartition> before;
@@ -138,7 +138,7 @@ class ConsumerProtocolTest {
         return consumer.assignment();
     }
 
-    /** Polls both in any case: who does not poll does not join. */
+    /** Always polls both, because a consumer that does not poll does not join. */
     private static boolean share(
             KafkaConsumer<String, String> one, KafkaConsumer<String, String> two, int each) {
         return polled(one).size() == each & polled(two).size() == each;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One process is broker and gateway, and has one listener for both. */
+/** One process is both broker and gateway, with one listener for both. */
 @Tag("system")
 class CoordinatorsTest {
 
@@ -39,7 +39,8 @@ class CoordinatorsTest {
     @BeforeAll
     static void start() {
         brokers = Node.shared().bootstrapServers();
-        // Whoever is asked first has the topic made, and it takes an owner as soon as there is one.
+        // The first request creates the topic, which gets a coordinator as soon as one is
+        // available.
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> find("any").errorCode() == Errors.NONE.code());
     }
@@ -57,7 +58,7 @@ class CoordinatorsTest {
     }
 
     @Test
-    void oneNodeKeepsOneCopyOfFiftyShards() throws Exception {
+    void aSingleNodeHasFiftyCoordinatorPartitionsWithOneReplica() throws Exception {
         try (var admin = admin()) {
             var topic = admin.describeTopics(List.of(OFFSETS)).allTopicNames().get().get(OFFSETS);
 
@@ -69,7 +70,7 @@ class CoordinatorsTest {
     }
 
     @Test
-    void aClientDoesNotWriteWhereCoordinatorsKeepTheirState() {
+    void aClientCannotWriteToTheCoordinatorsStateTopic() {
         Map<String, Object> settings = Map.of("bootstrap.servers", brokers);
         var serializer = new ByteArraySerializer();
         try (var producer = new KafkaProducer<>(settings, serializer, serializer)) {
@@ -93,7 +94,7 @@ class CoordinatorsTest {
     }
 
     @Test
-    void whoListsGroupsIsAnsweredByEveryNode() throws Exception {
+    void everyNodeRespondsToListGroups() throws Exception {
         try (var admin = admin()) {
             assertThat(admin.listGroups().errors().get(20, TimeUnit.SECONDS)).isEmpty();
         }

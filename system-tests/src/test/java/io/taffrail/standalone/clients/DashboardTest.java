@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the dashboard is told of a cluster whose nodes speak over the wire, and when one is gone.
+ * The dashboard's data for a cluster whose nodes communicate over TCP, including when one is down.
  */
 @Tag("system")
 class DashboardTest {
@@ -40,7 +40,7 @@ class DashboardTest {
     private String address;
 
     @Test
-    void ratesReplicasAndEventsAreShownAndThatABrokerIsGone() throws Exception {
+    void ratesReplicasEventsAndAStoppedBrokerAreShown() throws Exception {
         try (var services = new ServicesInProcess(directory).broker()) {
             address = services.gateway().httpAddresses().getLast();
             services.broker();

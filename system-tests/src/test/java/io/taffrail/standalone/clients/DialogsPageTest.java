@@ -41,16 +41,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The dashboard does what it shows. {@code web-ui/dev/dialogs.mjs} interferes with each
- * confirmation dialog, and copies random records, whose bytes Kafka's consumer then compares. All
- * checks share one browser and one cluster.
+ * Checks that the dashboard's actions match what it shows. {@code web-ui/dev/dialogs.mjs}
+ * interferes with each confirmation dialog, and copies random records, whose bytes Kafka's consumer
+ * then compares. All checks share one browser and one cluster.
  */
 @Tag("system")
 class DialogsPageTest {
 
     private static final int SCRIPT_S_MAX = 900;
 
-    /** More than the page lists, so that the export reads further pages. */
+    /** More than the page lists, so that the export reads additional pages. */
     private static final int EXPORTED = 500;
 
     private static final int PRODUCED_AGAIN = 12;

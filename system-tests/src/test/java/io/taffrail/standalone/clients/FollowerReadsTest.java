@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Consumers that read at a replica in their own rack (KIP-392), with Kafka's own consumer. */
+/** Kafka's own consumer fetches from a replica in its rack (KIP-392). */
 @Tag("system")
 class FollowerReadsTest {
 
@@ -50,7 +50,7 @@ class FollowerReadsTest {
     }
 
     @Test
-    void aConsumerReadsAtTheFollowerInItsRackAndSeesNewRecordsToo() throws Exception {
+    void aConsumerFetchesOldAndNewRecordsFromTheFollowerInItsRack() throws Exception {
         create("near");
         produce("near", 0, 100);
         try (var consumer = consumer("b")) {
@@ -66,7 +66,7 @@ class FollowerReadsTest {
     }
 
     @Test
-    void aConsumerInTheLeadersRackAndOneInARackOfItsOwnReadAtTheLeader() throws Exception {
+    void consumersInTheLeadersRackOrARackWithoutReplicasFetchFromTheLeader() throws Exception {
         create("leader");
         produce("leader", 0, 10);
         for (String rack : List.of("a", "elsewhere")) {
@@ -79,7 +79,7 @@ class FollowerReadsTest {
     }
 
     @Test
-    void everyOneReadsAtTheLeaderWhereTheSelectorSaysSo() throws Exception {
+    void allConsumersFetchFromTheLeaderIfTheSelectorRequiresIt() throws Exception {
         create("selected");
         produce("selected", 0, 10);
         select("org.apache.kafka.common.replica.LeaderSelector");
@@ -161,7 +161,7 @@ class FollowerReadsTest {
                 });
     }
 
-    /** The follower that the consumer was sent to, or -1. */
+    /** The consumer's preferred read replica, or -1. */
     private static int readsAt(KafkaConsumer<String, String> consumer, String topic) {
         return consumer.metrics().values().stream()
                 .filter(metric -> metric.metricName().name().equals("preferred-read-replica"))

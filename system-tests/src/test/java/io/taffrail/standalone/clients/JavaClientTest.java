@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** kafka-clients 4.3.1 as applications use them. */
+/** kafka-clients 4.3.1, as applications use it. */
 @Tag("system")
 @Tag("smoke")
 class JavaClientTest {
@@ -58,7 +58,7 @@ class JavaClientTest {
         "none,0",
         "lz4,0"
     })
-    void everyRecordComesBackInOrder(String compression, String acks) throws Exception {
+    void everyRecordIsReadBackInOrder(String compression, String acks) throws Exception {
         String topic = "java-" + compression + "-" + acks;
         create(topic, Map.of());
         int count = 5_000;
@@ -122,7 +122,7 @@ class JavaClientTest {
     }
 
     @Test
-    void aRecordAboveTheTopicsBoundIsRefusedByName() throws Exception {
+    void aRecordAboveTheTopicsLimitIsRejectedWithTheSpecificError() throws Exception {
         create("java-bound", Map.of("max.message.bytes", "1000"));
         try (var producer = producer(Map.of())) {
             var tooLarge = producer.send(new ProducerRecord<>("java-bound", new byte[2_000]));
@@ -136,7 +136,7 @@ class JavaClientTest {
     }
 
     @Test
-    void aTimestampFarInTheFutureIsRefused() throws Exception {
+    void aTimestampFarInTheFutureIsRejected() throws Exception {
         create("java-future", Map.of());
         long tomorrow = System.currentTimeMillis() + 86_400_000L;
         try (var producer = producer(Map.of())) {
@@ -175,9 +175,9 @@ class JavaClientTest {
         assertThat(read.getFirst().offset()).isZero();
     }
 
-    /** This question is not asked again when the topic is unknown. */
+    /** The client does not retry this request if the topic is unknown. */
     @Test
-    void aChangeIsKnownInTheNextRequest() throws Exception {
+    void aChangeIsVisibleToTheNextRequest() throws Exception {
         try (Admin admin = admin()) {
             for (int i = 0; i < 30; i++) {
                 String topic = "java-known-" + i;

@@ -66,7 +66,7 @@ class KafkaToolsTest {
     }
 
     @Test
-    void kafkaTopicsIsToldWhyATopicCannotBeCreated() {
+    void kafkaTopicsReportsWhyATopicCannotBeCreated() {
         ok(topics("--create", "--topic", "tools-b"));
         assertThat(topics("--create", "--topic", "tools-b").output())
                 .contains("TopicExistsException");
@@ -79,7 +79,7 @@ class KafkaToolsTest {
     }
 
     @Test
-    void kafkaLeaderElectionFindsThatFirstReplicasLead() {
+    void kafkaLeaderElectionFindsThatPreferredReplicasLead() {
         ok(topics("--create", "--topic", "tools-elect"));
         assertThat(
                         Program.kafkaTool(
@@ -139,7 +139,7 @@ class KafkaToolsTest {
     }
 
     @Test
-    void kafkaFeaturesDescribesTheLevelOfTheRulesAndKeepsItWithinWhatTheBuildKnows() {
+    void kafkaFeaturesDescribesTheFeatureLevelAndKeepsItInTheSupportedRange() {
         Program described = Program.kafkaTool(FEATURES, "--bootstrap-server", brokers, "describe");
         ok(described);
         assertThat(described.output())
@@ -333,7 +333,7 @@ class KafkaToolsTest {
     }
 
     @Test
-    void everyApiThatIsNamedIsOneThatKafkaKnows() {
+    void everyAdvertisedApiIsKnownToKafka() {
         assertThat(Program.kafkaTool(API_VERSIONS, "--bootstrap-server", brokers).output())
                 .contains("Produce(0): 0 to 13 [usable: 13]")
                 .contains("Fetch(1): 0 to 18 [usable: 18]")

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** kcat, which speaks through librdkafka. */
+/** kcat, which uses librdkafka. */
 @Tag("system")
 class KcatTest {
 

@@ -16,14 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A broker with a name for its neighbours and another for everybody else, as in a container. */
+/**
+ * A broker with one listener for neighbouring nodes and another for all other clients, as in a
+ * container.
+ */
 @Tag("system")
 class ListenersTest {
 
     @TempDir Path directory;
 
     @Test
-    void clientsGoOnAtTheAddressesOfTheListenerThatTheyCameInBy() throws Exception {
+    void clientsGetTheAddressesOfTheListenerThatTheyConnectedTo() throws Exception {
         int port = FreePorts.next();
         String listener = "--taffrail.broker.further-listeners=HOST://127.0.0.1:" + port;
         String advertised = "--taffrail.broker.further-advertised=HOST://localhost:" + port;
@@ -45,7 +48,7 @@ class ListenersTest {
     }
 
     @Test
-    void whatLeadsClientsNowhereIsRefusedAtTheStart() {
+    void anUnusableListenerIsRejectedAtStartup() {
         assertThatThrownBy(() -> alone("--taffrail.broker.host=0.0.0.0"))
                 .hasStackTraceContaining("broker 1 advertises 0.0.0.0")
                 .hasStackTraceContaining("set the advertised host");
@@ -53,7 +56,7 @@ class ListenersTest {
                 .hasStackTraceContaining("invalid listener 'HOST'");
     }
 
-    /** A broker whose controllers are not there. */
+    /** A broker whose controllers are not running. */
     private ConfigurableApplicationContext alone(String setting) {
         return SpringApplication.run(
                 BrokerApplication.class,

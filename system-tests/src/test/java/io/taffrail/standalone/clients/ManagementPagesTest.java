@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A browser manages topics and the settings of brokers, and axe looks at each new page. */
+/**
+ * A browser manages topics and broker settings, and axe checks the accessibility of each new page.
+ */
 @Tag("system")
 class ManagementPagesTest {
 
@@ -18,7 +20,7 @@ class ManagementPagesTest {
     @TempDir Path directory;
 
     @Test
-    void topicsAreCreatedCopiedPurgedExportedAndImportedAndSettingsChangedOnTheScreen()
+    void topicsAreCreatedCopiedPurgedExportedAndImportedAndSettingsChangedInTheBrowser()
             throws Exception {
         Installed.assumeChromium();
         try (var services = new ServicesInProcess(directory).broker()) {

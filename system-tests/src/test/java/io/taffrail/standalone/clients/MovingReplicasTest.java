@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replicas that go from one broker to another, with Kafka's own admin client. */
+/** Reassigns replicas between brokers with Kafka's own admin client. */
 @Tag("system")
 @Tag("smoke")
 class MovingReplicasTest {

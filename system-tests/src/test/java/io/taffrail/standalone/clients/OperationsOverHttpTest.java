@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An operator with nothing but HTTP, two brokers, and what the controller's history says of it. */
+/** Operates two brokers with only HTTP, and checks the controller's history. */
 @Tag("system")
 class OperationsOverHttpTest {
 
     private static final Pattern CLUSTER_ID = Pattern.compile("\"cluster_id\":\"([^\"]+)\"");
-    // The controller's database is on the class path of all of them here.
+    // The controller's database is on the class path of every service here.
     private static final String WITHOUT_DATABASE =
             "--spring.autoconfigure.exclude="
                     + "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration,"
@@ -43,7 +43,7 @@ class OperationsOverHttpTest {
     private final int gatewayHttp = FreePorts.next();
 
     @Test
-    void aBrokerIsDrainedEmptiedStoppedAndForgotten() throws Exception {
+    void aBrokerIsDrainedEmptiedStoppedAndUnregistered() throws Exception {
         try (var _ = controller();
                 var _ = broker(1);
                 var _ = gateway()) {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Records are found, read and produced in a browser. {@code web-ui/dev/records.mjs} has the
- * promises, and prints a line for each.
+ * Searches, reads and produces records in a browser. {@code web-ui/dev/records.mjs} contains the
+ * checks, and prints a line for each.
  */
 @Tag("system")
 class RecordsPageTest {

@@ -41,18 +41,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose only listener encrypts and asks for passwords, also of its own services. */
+/** A node whose only listener requires TLS and passwords, even from the node's own services. */
 @Tag("system")
 class SecuredNodeTest {
 
-    /** Makes NAME.pem with a key and its certificate, and NAME.crt with the certificate alone. */
+    /** Creates NAME.pem with a key and its certificate, and NAME.crt with only the certificate. */
     private static final String SIGN =
             "cd %1$s && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=node -addext subjectAltName=DNS:localhost,IP:127.0.0.1 -keyout %2$s.key -out %2$s.crt && cat %2$s.key %2$s.crt > %2$s.pem";
 
-    /** So soon, says docs/guides/security.md, a connection ends whose password was changed. */
+    /**
+     * docs/guides/security.md states that a connection closes within this time after its password
+     * is changed.
+     */
     private static final Duration END_OF_OLD_PASSWORD = Duration.ofSeconds(2);
 
-    /** What a busy machine may add to that. */
+    /** The allowance for a busy machine. */
     private static final Duration BUSY = Duration.ofSeconds(3);
 
     private static final String LOAD = "load";
@@ -99,7 +102,7 @@ class SecuredNodeTest {
                                         "super.users",
                                         "User:alice")));
         try (Admin admin = Admin.create(settings())) {
-            // HTTP knows the users of the cluster alone.
+            // HTTP authenticates only the users that are stored in the cluster.
             setPassword(admin, "alice", "wonderland");
         }
     }
@@ -162,7 +165,7 @@ class SecuredNodeTest {
     }
 
     @Test
-    void recordsOfAnySizeComeBackAsTheyWereSent() throws Exception {
+    void recordsOfAnySizeAreReadBackUnchanged() throws Exception {
         String large = "x".repeat(600_000);
         try (var producer =
                 new KafkaProducer<>(settings(), new StringSerializer(), new StringSerializer())) {
@@ -177,12 +180,12 @@ class SecuredNodeTest {
     }
 
     @Test
-    void otherClientsSignInTooAndAreToldWhenTheyCannot() {
+    void otherClientsAuthenticateAndGetAnErrorIfTheyCannot() {
         assertThat(kcat("-L", "PLAIN", "alice:wonderland").output()).contains("1 brokers");
         assertThat(kcat("-L -m 5", "PLAIN", "alice:guess").output())
                 .contains("uthentication failed")
                 .doesNotContain("guess");
-        // It sends its password in the way of clients before Kafka 1.0.
+        // It sends its password the way clients before Kafka 1.0 do.
         Program python =
                 Program.run(
                         Installed.PYTHON,
@@ -193,11 +196,11 @@ class SecuredNodeTest {
     }
 
     @Test
-    void theHistoryNamesWhoChangedSomething() throws Exception {
+    void theHistoryNamesTheUserWhoMadeAChange() throws Exception {
         try (Admin admin = Admin.create(settings())) {
             admin.createTopics(List.of(new NewTopic("named", 1, (short) 1))).all().get();
         }
-        // It is written behind the metadata.
+        // The history is written asynchronously, after the metadata.
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() ->
                         assertThat(
@@ -222,7 +225,7 @@ class SecuredNodeTest {
     }
 
     @Test
-    void whoMayGoOnGoesOnWhenCertificatesPasswordsAndRightsChangeUnderLoad() throws Exception {
+    void authorizedClientsContinueWhenCertificatesPasswordsAndPermissionsChangeUnderLoad() throws Exception {
         try (Admin admin = Admin.create(settings())) {
             admin.createTopics(List.of(new NewTopic(LOAD, 1, (short) 1))).all().get();
             for (String user : List.of("bob", "carol")) {
@@ -270,7 +273,7 @@ class SecuredNodeTest {
                         "User:" + user, "*", AclOperation.WRITE, AclPermissionType.ALLOW));
     }
 
-    /** What a new connection is shown. */
+    /** The certificate that a new connection receives. */
     private static String shownCertificate() {
         return Program.shell(
                         "openssl s_client -connect %s </dev/null 2>/dev/null | openssl x509 -noout -fingerprint"
@@ -296,7 +299,7 @@ class SecuredNodeTest {
     }
 
     @Test
-    void nobodyIsToldAPassword() throws Exception {
+    void noPasswordIsRevealed() throws Exception {
         try (Admin admin = Admin.create(settings())) {
             var broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
             var told = admin.describeConfigs(List.of(broker)).all().get().get(broker);

@@ -21,8 +21,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * One controller and as many brokers and gateways as a test wants, each a Spring application in
- * this process.
+ * One controller and any number of brokers and gateways, each a Spring application in this process.
  */
 public final class ServicesInProcess implements AutoCloseable {
 
@@ -42,7 +41,7 @@ public final class ServicesInProcess implements AutoCloseable {
     private int gateways;
 
     /**
-     * @param settings of the controller, as on a command line
+     * @param settings the controller's command-line arguments
      */
     public ServicesInProcess(Path directory, String... settings) {
         this.directory = directory;
@@ -58,9 +57,8 @@ public final class ServicesInProcess implements AutoCloseable {
     }
 
     /**
-     * Starts the next broker; the first has id 1, and clients begin with it.
-     *
-     * @param settings as on a command line, such as {@code --taffrail.broker.rack=a}
+     * Starts the next broker. The first has id 1, and is the clients' bootstrap server.
+     * @param settings command-line arguments, such as {@code --taffrail.broker.rack=a}
      */
     public ServicesInProcess broker(String... settings) {
         brokers++;
@@ -106,7 +104,7 @@ public final class ServicesInProcess implements AutoCloseable {
         return this;
     }
 
-    /** Where the services answer HTTP, as host:port, in the order in which they were started. */
+    /** The HTTP addresses of the services, as host:port, in start order. */
     public List<String> httpAddresses() {
         List<String> addresses = new ArrayList<>();
         for (ConfigurableApplicationContext service : running) {
@@ -127,7 +125,7 @@ public final class ServicesInProcess implements AutoCloseable {
         return "127.0.0.1:" + firstBrokerPort;
     }
 
-    /** An admin client, once every broker serves. */
+    /** Returns an admin client once every broker is ready. */
     public Admin admin() {
         Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
         await().atMost(Duration.ofSeconds(60))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People sign in at the dashboard, are refused what they may not do, and sign out. */
+/** Users sign in to the dashboard, are denied unauthorized actions, and sign out. */
 @Tag("system")
 class SignInPageTest {
 

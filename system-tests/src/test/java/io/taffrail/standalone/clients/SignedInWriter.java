@@ -13,7 +13,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
-/** A user who writes one record after the other, until a record fails. */
+/** A user who writes one record at a time until a write fails. */
 final class SignedInWriter implements AutoCloseable {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -26,7 +26,7 @@ final class SignedInWriter implements AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     /**
-     * @param settings of a client that signs in
+     * @param settings the settings of an authenticating client
      */
     SignedInWriter(Map<String, Object> settings, String topic, String user) {
         settings.put("request.timeout.ms", 3_000);
@@ -59,17 +59,17 @@ final class SignedInWriter implements AutoCloseable {
                 });
     }
 
-    /** Waits until a record fails, and gives the reason. */
+    /** Waits until a write fails, and returns the reason. */
     Throwable awaitEnd() {
         return await().atMost(SOON).until(() -> failure, end -> end != null);
     }
 
-    /** How long after that moment a record was still taken. */
+    /** How long after that time a record was still accepted. */
     Duration wroteOnAfter(long ns) {
         return Duration.ofNanos(Math.max(0, acknowledgedNs - ns));
     }
 
-    /** The value at each offset that was acknowledged. */
+    /** The value at each acknowledged offset. */
     Map<Long, String> acknowledged() {
         return acknowledged;
     }

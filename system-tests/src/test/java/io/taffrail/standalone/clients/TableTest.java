@@ -39,7 +39,7 @@ class TableTest {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-    /** The last value of each key, as far as a socket has told it. */
+    /** The latest value of each key, as received over a socket. */
     private static final class Follower implements WebSocket.Listener {
 
         private final Map<String, String> values = new ConcurrentHashMap<>();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What kafka-reassign-partitions --throttle asks for: a copy that leaves room for others. */
+/** kafka-reassign-partitions --throttle: replication must leave bandwidth for other traffic. */
 @Tag("system")
 class ThrottledReassignmentTest {
 
@@ -50,10 +50,12 @@ class ThrottledReassignmentTest {
         services.close();
     }
 
-    /** Either side is enough: the copy of 6 MB takes 12 s, however fast the other could be. */
+    /**
+     * A throttle on either side is enough: copying 6 MB takes 12 s, however fast the other side is.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"leader", "follower"})
-    void aCopyIsMadeNoFasterThanItsThrottleAndProducersDoNotWaitForIt(String side)
+    void replicationStaysWithinItsThrottleAndProducersDoNotWaitForIt(String side)
             throws Exception {
         String large = "large-" + side;
         String inSync = "in-sync-" + side;

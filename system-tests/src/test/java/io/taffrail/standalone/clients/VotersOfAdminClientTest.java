@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Controllers that come and go, with Kafka's own admin client through a broker. */
+/** Adds and removes controllers with Kafka's own admin client, through a broker. */
 @Tag("system")
 class VotersOfAdminClientTest {
 

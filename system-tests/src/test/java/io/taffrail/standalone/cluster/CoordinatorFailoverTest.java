@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The gateway that coordinates a group goes, in order or not. */
+/** The gateway that coordinates a group shuts down or crashes. */
 @Tag("system")
 @Tag("alone")
 @ExtendWith(SharedCluster.class)
@@ -60,11 +60,11 @@ class CoordinatorFailoverTest {
     }
 
     @Test
-    void theGroupIsFoundAndAShardIsWrittenByItsNextOwnerMillisecondsAfterAStop() throws Exception {
+    void theGroupIsFoundAndItsPartitionIsWrittenByTheNextCoordinatorMillisecondsAfterAStop() throws Exception {
         try (var writer = new ShardWriter(client, cluster, 0)) {
             writer.awaitWritten(50);
             int changes = 0;
-            // Whichever owns them, one of the two stops takes them away.
+            // Whichever gateway owns them, one of the two stops moves them.
             for (String gateway : List.of("gateway-1", "gateway-2")) {
                 int before = find().nodeId();
                 cluster.run("stop", gateway);

@@ -79,7 +79,7 @@ final class Crowd implements AutoCloseable {
                 }
             }
         } catch (IOException disconnected) {
-            // The broker may disconnect these clients, and closing the crowd does.
+            // The broker may disconnect these clients, and so does closing the crowd.
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A browser has every page of the dashboard open while a broker is killed and comes back. */
+/** A browser has every page of the dashboard open while a broker is killed and restarted. */
 @Tag("system")
 @Tag("alone")
 class DashboardOutageTest {
@@ -46,7 +46,7 @@ class DashboardOutageTest {
     }
 
     @Test
-    void everyPageTellsOfAnOutageAndItsEndWithoutAReloadAndTheTimelineHasTheExactElection()
+    void everyPageShowsAnOutageAndItsEndWithoutAReloadAndTheTimelineHasTheExactElection()
             throws Exception {
         cluster.createTopic(TOPIC, 3);
         int broker = cluster.partition(TOPIC, 0).leader().id();
@@ -81,7 +81,7 @@ class DashboardOutageTest {
                 .formatted(Path.of("..", "taffrail"), verb, broker, directory);
     }
 
-    /** What the browser found, against what the controller's database keeps. */
+    /** Compares what the browser found with the controller's database. */
     private static void timelineAgreesWithTheHistory(String printed, int broker) {
         List<JsonNode> shown =
                 printed.lines()
@@ -124,7 +124,7 @@ class DashboardOutageTest {
         }
     }
 
-    /** Before it has members, and has read, its page rightly says that there is nothing to show. */
+    /** Until the group has members and has read records, its page correctly has nothing to show. */
     private static void awaitGroup() {
         String asks = "curl -sf '%s/ui/v1/groups/%s'".formatted(cluster.httpUrl(1), GROUP);
         await("the group has read")
@@ -141,7 +141,7 @@ class DashboardOutageTest {
                 .isZero();
     }
 
-    /** A member that reads on through all of it, so that the group is well and so is everything. */
+    /** A member that keeps reading throughout, so that the group and the cluster are healthy. */
     private static final class Reader implements AutoCloseable {
 
         private final KafkaConsumer<String, String> consumer;
@@ -166,7 +166,7 @@ class DashboardOutageTest {
                     consumer.poll(Duration.ofSeconds(1));
                 }
             } catch (WakeupException end) {
-                // Asked to go.
+                // Woken up to stop.
             }
         }
 

@@ -25,7 +25,7 @@ class DashboardProblemsTest {
     @TempDir private Path directory;
 
     @Test
-    void eachProblemIsALineOfItsOwnAndALostConnectionABanner() throws Exception {
+    void eachProblemHasItsOwnLineAndALostConnectionShowsABanner() throws Exception {
         Installed.assumeChromium();
         Path home = Files.createDirectories(directory.resolve("broker-" + SMALL));
         try (var disk = SmallDisk.mount(home, "data");

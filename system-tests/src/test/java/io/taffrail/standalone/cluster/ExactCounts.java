@@ -16,15 +16,15 @@ import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.state.Stores;
 
 /**
- * An application of Kafka Streams with {@code exactly_once_v2}: it joins sales with the region of
- * their shop, and counts them by region and window. Each result is written to a topic.
+ * A Kafka Streams application with {@code exactly_once_v2}. It joins sales with the region of their
+ * shop, and counts them by region and window. Each result is written to a topic.
  */
 final class ExactCounts implements AutoCloseable {
 
     static final String SALES = "sales";
     static final String SHOPS = "shops";
 
-    /** One line for each sale: its number under the key of its region. */
+    /** One record for each sale: its number, keyed by its region. */
     static final String JOINED = "sales-by-region";
 
     /** The latest count under the key REGION@WINDOW. */
@@ -32,7 +32,7 @@ final class ExactCounts implements AutoCloseable {
 
     static final long WINDOW_MS = 10_000;
 
-    /** One partition may be read long after the others, and none of its sales is to be left out. */
+    /** One partition may be read long after the others, and none of its sales may be dropped. */
     private static final Duration GRACE = Duration.ofHours(1);
 
     private final KafkaStreams streams;

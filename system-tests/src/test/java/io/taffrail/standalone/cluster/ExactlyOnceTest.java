@@ -34,7 +34,7 @@ class ExactlyOnceTest {
     private static final int SHOPS = 20;
     private static final int REGIONS = 3;
 
-    /** Older records would be deleted by age. */
+    /** Older records would be deleted by retention. */
     private static final long FIRST_MS = System.currentTimeMillis();
 
     private static final Duration DURATION = Duration.ofSeconds(Integer.getInteger("seconds", 120));
@@ -106,7 +106,7 @@ class ExactlyOnceTest {
         return sold;
     }
 
-    /** A sale happens each millisecond of the records' own time. */
+    /** There is one sale per millisecond of event time. */
     private static ProducerRecord<String, String> record(
             String topic, int number, String key, String value) {
         return new ProducerRecord<>(topic, null, FIRST_MS + number, key, value);

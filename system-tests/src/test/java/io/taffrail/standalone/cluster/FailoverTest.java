@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three controllers, three brokers and two gateways lose one another, under load. */
+/** Nodes fail under load in a cluster of three controllers, three brokers and two gateways. */
 @Tag("system")
 @Tag("alone")
 @ExtendWith(SharedCluster.class)
@@ -30,7 +30,7 @@ class FailoverTest {
     }
 
     @Test
-    void aTopicSurvivesTheLossOfOneLeaderAfterTheOther() throws Exception {
+    void aTopicSurvivesTheLossOfSuccessiveLeaders() throws Exception {
         cluster.createTopic("brokers", 1);
         try (var load = new RecordedLoad(cluster.bootstrapServers(), "brokers")) {
             load.forgetGaps();
@@ -68,12 +68,12 @@ class FailoverTest {
     }
 
     @Test
-    void aPausedLeaderIsReplacedAndDoesNoHarmWhenItWakes() throws Exception {
+    void aPausedLeaderIsReplacedAndDoesNoHarmWhenItResumes() throws Exception {
         cluster.createTopic("paused", 1);
         int leader = cluster.partition("paused", 0).leader().id();
         try (var load = new RecordedLoad(cluster.bootstrapServers(), "paused")) {
             cluster.run("pause", "broker-" + leader);
-            // A broker that is held would keep whoever asks it waiting.
+            // A request to the paused broker would block.
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> {
                         int now = cluster.leaderByHttp("paused");
@@ -87,7 +87,7 @@ class FailoverTest {
     }
 
     @Test
-    void aLeaderWhoseProcessIsStoppedForGoodIsEndedSoThatItsClientsGoOn() throws Exception {
+    void aLeaderThatStaysSuspendedIsTerminatedSoThatItsClientsContinue() throws Exception {
         cluster.createTopic("stopped", 1);
         String leader = "broker-" + cluster.partition("stopped", 0).leader().id();
         try (var load = new RecordedLoad(cluster.bootstrapServers(), "stopped")) {
@@ -107,7 +107,7 @@ class FailoverTest {
     }
 
     @Test
-    void aLeaderWhoseHeapIsFullEndsAndTheOthersGoOn() throws Exception {
+    void aLeaderWithAFullHeapExitsAndTheOthersContinue() throws Exception {
         cluster.createTopic("full", 1);
         String leader = "broker-" + cluster.partition("full", 0).leader().id();
         try (var load = new RecordedLoad(cluster.bootstrapServers(), "full")) {
@@ -127,7 +127,7 @@ class FailoverTest {
     }
 
     @Test
-    void whatWasAcknowledgedSurvivesTheEndOfAllBrokersAtOnce() throws Exception {
+    void acknowledgedRecordsSurviveTheLossOfAllBrokersAtOnce() throws Exception {
         cluster.createTopic("all", 1);
         try (var load = new RecordedLoad(cluster.bootstrapServers(), "all")) {
             cluster.run("kill", "broker-1", "broker-2", "broker-3");

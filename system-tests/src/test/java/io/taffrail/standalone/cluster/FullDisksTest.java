@@ -73,7 +73,7 @@ class FullDisksTest {
     }
 
     @Test
-    void aNodeRecoversWhenAnotherProgramTakesTheRest() throws Exception {
+    void aNodeRecoversWhenAnotherProgramFillsTheDisk() throws Exception {
         fillAndRecover("ext4", 1, Filler.OTHER_PROGRAM, Remedy.DELETE);
     }
 

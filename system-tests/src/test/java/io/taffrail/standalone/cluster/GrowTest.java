@@ -206,7 +206,8 @@ class GrowTest {
     }
 
     /**
-     * The throttle keeps the moves in progress, first for a cancellation and then for a failover.
+     * The throttle keeps the reassignments in progress, first for a cancellation and then for a
+     * failover.
      */
     private void addAFourth(GrowingLoad load) throws IOException {
         GrowingNode fourth = nodes.get(3);

@@ -88,7 +88,7 @@ final class GrowingLoad implements AutoCloseable {
                 });
     }
 
-    /** Repeats a record with its idempotency key, on the next gateway, until it is acknowledged. */
+    /** Retries a record with its idempotency key, on the next gateway, until it is acknowledged. */
     private void post() {
         String key = "http-" + httpAcks.get();
         var request =

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A process of {@code taffrail up} on a loopback address of its own. */
+/** A {@code taffrail up} process on its own loopback address. */
 final class GrowingNode implements AutoCloseable {
 
     static final Path LAUNCHER = Path.of("..", "taffrail");
@@ -35,7 +35,7 @@ final class GrowingNode implements AutoCloseable {
     }
 
     void launch(Path launcher, String... options) throws IOException {
-        // The long session keeps nodes alive while others start on the same CPUs.
+        // The long session timeout keeps nodes alive while others start on the same CPUs.
         var command =
                 new ArrayList<>(
                         List.of(

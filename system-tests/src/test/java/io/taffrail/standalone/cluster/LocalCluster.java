@@ -21,13 +21,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** A cluster of real processes, driven by the commands that a person would type. */
+/** A cluster of real processes, controlled with the same commands that a user would run. */
 public final class LocalCluster implements AutoCloseable {
 
-    /** Tests that run beside this one have clusters of their own. */
+    /** Concurrent test forks have their own clusters. */
     private static final int FIRST_PORT = 25_000 + 500 * Integer.getInteger("test.fork", 0);
 
-    /** A cluster has all its ports within this many. */
+    /** The size of a cluster's port range. */
     private static final int PORTS_EACH = 200;
 
     private static final int HTTP = 0;
@@ -45,7 +45,7 @@ public final class LocalCluster implements AutoCloseable {
         this.firstPort = firstPort;
         var properties = new Properties();
         properties.put("bootstrap.servers", bootstrapServers());
-        // A node that is held answers nobody: ask another one soon.
+        // A paused node never responds, so try another one soon.
         properties.put("request.timeout.ms", "2000");
         this.admin = Admin.create(properties);
     }
@@ -56,16 +56,15 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * A cluster that can run beside the one of {@link #up}.
-     *
-     * @param shape how many nodes of a kind, such as {@code --controllers 1}
+     * A cluster that can run alongside that of {@link #up}.
+     * @param shape the number of nodes of a kind, such as {@code --controllers 1}
      */
     static LocalCluster besideTheOther(Path directory, String... shape) {
         return up(directory, FIRST_PORT + PORTS_EACH, shape);
     }
 
     /**
-     * @param environment of the nodes, each variable as NAME=VALUE
+     * @param environment the nodes' environment variables, each as NAME=VALUE
      */
     public static LocalCluster withEnvironment(
             Path directory, List<String> environment, String... shape) {
@@ -88,14 +87,15 @@ public final class LocalCluster implements AutoCloseable {
                     .contains("the cluster is up: http://127.0.0.1:" + (firstPort + HTTP));
             return new LocalCluster(directory, firstPort);
         } catch (AssertionError e) {
-            // Nodes that did start would keep the ports from every test that follows.
+            // Nodes that did start would hold the ports during all later tests.
             taffrail(directory, "down");
             throw e;
         }
     }
 
     /**
-     * The first one as typed, since it builds what is not built yet; the others in this process.
+     * The first command runs through the launcher, which builds anything that is missing. The
+     * others run in this process.
      */
     private static Program taffrail(Path directory, String command, String... more) {
         return taffrail(directory, List.of(), command, more);
@@ -115,7 +115,7 @@ public final class LocalCluster implements AutoCloseable {
         return Program.run(words.toArray(String[]::new));
     }
 
-    /** Lets everything run again that a test before has held or ended. */
+    /** Resumes or restarts every node that an earlier test has paused or stopped. */
     void heal() {
         List<String> nodes = run("status").lines().skip(1).toList();
         nodes.stream()
@@ -145,7 +145,7 @@ public final class LocalCluster implements AutoCloseable {
                 .formatted(brokerPort(1), brokerPort(2), brokerPort(3));
     }
 
-    /** The gateways alone, as a client may be told who knows of no broker. */
+    /** Only the gateways, as bootstrap servers for a client that knows no broker. */
     public String gatewayServers() {
         return "127.0.0.1:%d,127.0.0.1:%d".formatted(brokerPort(4), brokerPort(5));
     }
@@ -154,7 +154,7 @@ public final class LocalCluster implements AutoCloseable {
         return firstPort + KAFKA + 2 * (broker - 1);
     }
 
-    /** Where a controller tells of the metadata. */
+    /** The base URL of a controller's metadata API. */
     public String controllerUrl(int controller) {
         return "http://127.0.0.1:" + (firstPort + AMONG_NODES + 40 + controller);
     }
@@ -171,7 +171,7 @@ public final class LocalCluster implements AutoCloseable {
         return "http://127.0.0.1:" + (firstPort + HTTP + gateway - 1);
     }
 
-    /** The process of a node that runs. */
+    /** The process id of a running node. */
     public long pid(String node) {
         try {
             return Long.parseLong(Files.readString(directory.resolve(node).resolve("pid")).strip());
@@ -180,7 +180,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** What the node has printed, in all its lives. */
+    /** The node's output, across all restarts. */
     String log(String node) throws IOException {
         return Files.readString(directory.resolve(node).resolve("log"));
     }
@@ -216,7 +216,10 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** The leader of the topic's first partition as a gateway knows it, which asks no broker. */
+    /**
+     * The leader of the topic's first partition according to a gateway, which does not query a
+     * broker.
+     */
     int leaderByHttp(String topic) {
         String answer =
                 Program.shell("curl -s -m 5 " + httpUrl(2) + "/topics/" + topic + "/partitions/0")
@@ -227,7 +230,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Waits until every replica of the topic's first partition is in sync. */
     void awaitInSync(String topic) {
-        // The node that is asked may not know the topic yet.
+        // The queried node may not know the topic yet.
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(partition(topic, 0).isr()).hasSize(3));
     }

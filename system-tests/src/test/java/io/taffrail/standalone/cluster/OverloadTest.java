@@ -50,7 +50,10 @@ class OverloadTest {
     private static final long PRODUCE_POOL_BYTES = 50 << 20;
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
 
-    /** The pools that hold nothing once the heavy clients are gone, save for the steady load. */
+    /**
+     * The pools that are empty once the heavy clients have disconnected, apart from the steady
+     * load.
+     */
     private static final String TRANSIENT_POOLS =
             "produce_(small|medium|large)|(other|partial)_requests|decoded_requests|responses|socket_buffers";
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Version 2 of the REST proxies behind a load balancer: each request goes to the other gateway than
- * the one before it, and nobody has to care.
+ * The REST proxy v2 API behind a load balancer: requests alternate between two gateways,
+ * transparently to the client.
  */
 @Tag("system")
 @Tag("alone")
@@ -48,7 +48,7 @@ class ProxyConsumersTest {
     }
 
     @Test
-    void aConsumerIsServedWhicheverGatewayIsAsked() throws Exception {
+    void aConsumerIsServedByEitherGateway() throws Exception {
         cluster.createTopic("rest", 2);
         produce("rest", 0, 100);
         String me = "/consumers/readers/instances/me";
@@ -80,7 +80,7 @@ class ProxyConsumersTest {
     }
 
     @Test
-    void anAnswerThatWasLostIsAskedForAgain() throws Exception {
+    void aLostResponseCanBeRequestedAgain() throws Exception {
         cluster.createTopic("lost", 2);
         String me = "/consumers/losers/instances/me";
         post("/consumers/losers", settings("me"), 200);
@@ -90,7 +90,7 @@ class ProxyConsumersTest {
         for (int i = 0; i < 5; i++) {
             produce("lost", i * 10, 10);
             while (read.size() < (i + 1) * 10) {
-                // Nobody hears the first answer; the same request goes to the other gateway.
+                // The first response is discarded, and the same request goes to the other gateway.
                 String poll = me + "/records?timeout=15000&retry=" + batch;
                 String unheard = get(poll);
                 String heard = get(poll);
@@ -152,7 +152,7 @@ class ProxyConsumersTest {
         assertThat(send("DELETE", path, V2, "").statusCode()).as(path).isEqualTo(204);
     }
 
-    /** Asks the other gateway than the last time. */
+    /** Sends each request to the other gateway than the previous one. */
     private static HttpResponse<String> send(
             String method, String path, String contentType, String body)
             throws IOException, InterruptedException {

@@ -147,7 +147,7 @@ class QueueFailoverTest {
         int step = JOBS / 20;
         for (int round = 0; round < 20; round++) {
             produce(topic, round * step, (round + 1) * step);
-            // In turn, workers are stopped while they are busy and when they run out of jobs.
+            // Workers are stopped alternately while they are busy and when they run out of jobs.
             int target = round * step + (round % 2 == 0 ? step / 2 : step * 9 / 10);
             try (var _ = new WorkerFleet(urls, 50, work)) {
                 await().pollInterval(Duration.ofMillis(round % 2 == 0 ? 5 : 500))

@@ -26,9 +26,9 @@ import org.apache.kafka.common.serialization.LongSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A steady producer with Kafka's defaults (idempotent, acks=all), one record every 5 ms to one
- * partition. It writes down what was acknowledged at which offset, and afterwards compares that
- * with what a consumer reads.
+ * A steady producer with Kafka's defaults (idempotent, acks=all), which sends one record every 5 ms
+ * to one partition. It tracks which record was acknowledged at which offset, and afterwards
+ * compares that with what a consumer reads.
  */
 final class RecordedLoad implements AutoCloseable {
 
@@ -76,7 +76,7 @@ final class RecordedLoad implements AutoCloseable {
         longestGapNs.accumulateAndGet(gap, Math::max);
     }
 
-    /** Waits until so many more records are acknowledged than now. */
+    /** Waits until that many more records are acknowledged. */
     void awaitAcknowledged(int more) {
         int target = acknowledged.size() + more;
         await().atMost(Duration.ofSeconds(60)).until(() -> acknowledged.size() >= target);
@@ -91,7 +91,8 @@ final class RecordedLoad implements AutoCloseable {
     }
 
     /**
-     * Ends the load and checks: nothing lost, nothing twice, all in order and where it was said.
+     * Stops the load, and checks that no record is lost, duplicated, reordered or at another offset
+     * than acknowledged.
      */
     String stopAndCheck() {
         clock.shutdown();

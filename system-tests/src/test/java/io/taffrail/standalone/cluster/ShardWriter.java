@@ -22,9 +22,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * Writes to a shard as whoever owns it does, one batch after the other, always in the epoch that
- * the cluster says is current; and takes the time from the first refusal of an epoch to the first
- * batch that is acknowledged in the next.
+ * Writes to a coordinator partition as its coordinator does: one batch at a time, always in the
+ * current epoch. Measures the time from the first rejection of an epoch to the first acknowledged
+ * batch in the next.
  */
 final class ShardWriter implements AutoCloseable {
 

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives every class that takes a {@link LocalCluster} the same one, of three controllers, three
- * brokers and two gateways: eight processes take long to start. Each test finds all of them
- * running, and has to name topics and groups of its own.
+ * Gives every class that takes a {@link LocalCluster} the same cluster of three controllers, three
+ * brokers and two gateways, because eight processes are slow to start. Each test starts with all of
+ * them running, and must use its own topic and group names.
  */
 public final class SharedCluster implements ParameterResolver, BeforeEachCallback {
 

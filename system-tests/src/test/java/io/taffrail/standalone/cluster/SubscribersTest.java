@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * WebSocket subscribers when their gateway goes; {@code bench/subscribers} does it with thousands.
+ * WebSocket subscribers whose gateway stops or is killed. {@code bench/subscribers} does the same
+ * with thousands.
  */
 @Tag("system")
 @Tag("alone")
@@ -42,7 +43,7 @@ class SubscribersTest {
     }
 
     @Test
-    void nobodyMissesARecordWhenTheCoordinatingGatewayIsKilled() throws Exception {
+    void noSubscriberMissesARecordWhenTheCoordinatingGatewayIsKilled() throws Exception {
         List<GatewayProcess> gateways =
                 IntStream.of(1, 2)
                         .mapToObj(i ->
@@ -68,7 +69,7 @@ class SubscribersTest {
     }
 
     @Test
-    void aGatewayThatStopsSaysSoAndTheOthersOfItsGroupsNeedNotWaitForIt() throws Exception {
+    void aStoppingGatewayNotifiesItsClientsAndOtherGroupMembersDoNotWaitForIt() throws Exception {
         cluster.createTopic("handed", 2);
         try (var client = HttpClient.newHttpClient()) {
             var going = new Heard();
@@ -113,7 +114,7 @@ class SubscribersTest {
             return frames.stream().filter(is(type)).count();
         }
 
-        /** How many partitions are its own. */
+        /** The number of partitions assigned to it. */
         long reads() {
             return partitions("assigned") - partitions("revoked");
         }

@@ -46,7 +46,7 @@ class CommandPageTest {
     @TempDir private static Path data;
     private static Standalone node;
 
-    /** A node of its own: what stands on the page is what a new cluster prints. */
+    /** A dedicated node, because the page shows the output of a new cluster. */
     @BeforeAll
     static void start() throws Exception {
         node = Standalone.start(Node.options(data));
@@ -57,10 +57,10 @@ class CommandPageTest {
         node.close();
     }
 
-    /** The first one: its schemas have the ids of a new cluster. */
+    /** Runs first, so that its schemas have the ids of a new cluster. */
     @Test
     @Order(1)
-    void everyCommandPrintsWhatThePageSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         List<ConsoleStep> steps = Manual.COMMANDS.steps();
         var softly = new SoftAssertions();
         assertThat(steps).hasSizeGreaterThan(15);
@@ -77,7 +77,10 @@ class CommandPageTest {
         softly.assertAll();
     }
 
-    /** As a shell cuts them; what stands in quotes is one. A file is where this test put it. */
+    /**
+     * Splits the words as a shell does, so a quoted string is one word. File names resolve to this
+     * test's files.
+     */
     private static String[] words(String command) {
         return Pattern.compile("'([^']*)'|\\S+")
                 .matcher(command.substring("taffrail ".length()))
@@ -90,13 +93,13 @@ class CommandPageTest {
     }
 
     @Test
-    void aListInJsonIsALineForEach() {
+    void aJsonListHasOneLinePerItem() {
         run("topic", "create", "lines-a", "lines-b", "-p", "1");
 
         assertThat(jsonOf("topic", "list"))
                 .extracting(line -> line.path("topic").asString())
                 .contains("lines-a", "lines-b");
-        // The history is written behind the log.
+        // The history is written asynchronously, after the log.
         await().untilAsserted(() ->
                 assertThat(jsonOf("cluster", "events", "--type", "topic", "-n", "2"))
                         .extracting(line -> line.path("subject").asString())
@@ -111,7 +114,7 @@ class CommandPageTest {
     }
 
     @Test
-    void whatIsOnlyTriedChangesNothing() {
+    void aDryRunChangesNothing() {
         run("topic", "create", "tried", "-p", "1");
         run("topic", "alter", "tried", "-p", "5", "-c", "retention.ms=7", "--dry-run");
         run("topic", "delete", "tried", "--dry-run");
@@ -128,7 +131,7 @@ class CommandPageTest {
     }
 
     @Test
-    void topicsMoveInAFile(@TempDir Path directory) throws Exception {
+    void topicsAreExportedToAFileAndImported(@TempDir Path directory) throws Exception {
         run("topic", "create", "moved", "-p", "2", "-c", "retention.ms=86400000");
         Path file =
                 Files.writeString(
@@ -216,7 +219,7 @@ class CommandPageTest {
     }
 
     @Test
-    void produceKeepsTheLimitsOfTheClientConfiguration() throws Exception {
+    void produceRespectsTheLimitsOfTheClientConfiguration() throws Exception {
         Path file =
                 Files.writeString(
                         data.resolve("small.properties"), "\uFEFFmax.request.size=150\r\n");
@@ -261,7 +264,7 @@ class CommandPageTest {
                 .toList();
     }
 
-    /** What a command prints, wherever to. */
+    /** The output of a command, on either stream. */
     private static String run(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         boolean asksHttp =

@@ -42,7 +42,7 @@ class HistoryAccessTest {
         node.call("POST", "topics", "{'topic_name':'audited','partitions_count':1}");
         node.call("POST", "/topics/audited/records", "1");
         try (Admin kafka = Admin.create(node.kafka(SecuredNode.ADMIN))) {
-            // The second one is taken for the routine commit of a consumer.
+            // The second one is treated as a consumer's routine commit.
             for (int i = 0; i < 2; i++) {
                 kafka.alterConsumerGroupOffsets(
                                 "audited", Map.of(partition, new OffsetAndMetadata(1)))
@@ -150,7 +150,7 @@ class HistoryAccessTest {
     }
 
     @Test
-    void namesThatAUserMayNotDescribeAreLeftOut() {
+    void namesThatAUserMayNotDescribeAreOmitted() {
         node.call("PUT", "users/ann", "{'password':'s3cret'}");
         for (String resource :
                 List.of(

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A node with authentication and ACLs, a stand-in for a Connect worker, and their clients. */
+/** A node with authentication and ACLs, a stub Connect worker, and their clients. */
 final class SecuredCalls implements AutoCloseable {
 
     static final String CLUSTER = "/v3/clusters/local";
@@ -121,7 +121,7 @@ final class SecuredCalls implements AutoCloseable {
     }
 
     /**
-     * @param path below the cluster's path, unless it starts with a slash
+     * @param path relative to the cluster's path, unless it starts with a slash
      * @param body JSON in which ' stands for "
      */
     HttpResponse<String> send(String user, String method, String path, String body) {
@@ -140,7 +140,7 @@ final class SecuredCalls implements AutoCloseable {
                         .header("Authorization", "Basic " + credentials)
                         .header("Content-Type", "application/json")
                         .method(method, BodyPublishers.ofString(body.replace('\'', '"')));
-        // A coordinator that is still loading asks for a retry.
+        // A coordinator that is still loading returns a retriable error.
         return await().pollDelay(Duration.ZERO)
                 .pollInSameThread()
                 .atMost(Duration.ofMinutes(1))

@@ -48,7 +48,7 @@ class SecurityPageTest {
     }
 
     @Test
-    void everyCommandPrintsWhatThePageSaysAndHoldsAtEachDoor() throws Exception {
+    void everyCommandPrintsTheDocumentedOutputAndTakesEffectInEveryApi() throws Exception {
         assertThat(curl("bob:correct-horse", "/topics").output()).contains("\"error_code\":401");
 
         List<ConsoleStep> steps = Manual.SECURITY.steps();

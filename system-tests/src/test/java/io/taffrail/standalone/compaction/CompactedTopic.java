@@ -28,9 +28,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compacted topic with seeded records. They are written in periods, with a compression each: by
- * their timestamps a segment ends with its period. Nothing is compacted while they are written, so
- * that the result does not depend on when a compaction begins.
+ * A compacted topic with seeded records. They are written in periods, each with its own
+ * compression, and their timestamps make each period end a segment. Nothing is compacted during
+ * writing, so that the result does not depend on when compaction starts.
  */
 final class CompactedTopic implements AutoCloseable {
 
@@ -40,7 +40,7 @@ final class CompactedTopic implements AutoCloseable {
     private static final long SEGMENT_MS = 600_000;
     private static final int RECORDS = 60;
 
-    /** Of a period; the next one has some of them no more. */
+    /** The keys per period. The next period replaces some of them. */
     private static final int KEYS = 25;
 
     private static final int NEW_KEYS = 10;
@@ -55,7 +55,10 @@ final class CompactedTopic implements AutoCloseable {
     private final boolean areTombstonesKept;
     private int periods;
 
-    /** The periods that have been through a compaction whose tombstones the next one takes. */
+    /**
+     * The number of periods that have been compacted once, so that the next compaction removes
+     * their tombstones.
+     */
     private int compactedPeriods;
 
     CompactedTopic(String address, String name, long deleteRetentionMs) throws Exception {
@@ -94,7 +97,7 @@ final class CompactedTopic implements AutoCloseable {
     }
 
     /**
-     * @param seed of the first period; each one has the next
+     * @param seed the seed of the first period, which is incremented for each period
      */
     void write(int seed, int count) {
         for (int i = 0; i < count; i++) {
@@ -102,7 +105,7 @@ final class CompactedTopic implements AutoCloseable {
         }
     }
 
-    /** By an idempotent producer of its own, in batches of a few records. */
+    /** Uses its own idempotent producer, with batches of a few records. */
     private void writePeriod(Random random) {
         Map<String, Object> settings =
                 Map.of(
@@ -146,7 +149,7 @@ final class CompactedTopic implements AutoCloseable {
                 headers);
     }
 
-    /** Lets the log be compacted, and waits until each key is once in the closed segments. */
+    /** Enables compaction, and waits until each key occurs only once in the closed segments. */
     void compact() throws Exception {
         setRatio(AT_ONCE);
         await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(this::isCompacted);
@@ -175,7 +178,7 @@ final class CompactedTopic implements AutoCloseable {
         return WholeLog.read(address, partition).records();
     }
 
-    /** All that a consumer gets, a line for each record. */
+    /** Everything that a consumer reads, one line per record. */
     List<String> lines() {
         return read().stream()
                 .map(record ->

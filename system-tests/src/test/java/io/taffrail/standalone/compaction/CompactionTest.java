@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compaction as clients see it. It leaves the records that Kafka 4.3.1 leaves, each as it was: the
- * same offset, timestamp, key, value and headers. What Kafka left was recorded.
+ * Compaction as clients see it. It retains the same records as Kafka 4.3.1, with the same offset,
+ * timestamp, key, value and headers. Kafka's result is recorded in a file.
  *
- * <p>To record it again and compare with it, name a script that starts a stock Kafka
- * (docs/reference/benchmarks.md says what it must do):
+ * <p>To record it again and compare with it, specify a script that starts a stock Kafka
+ * (docs/reference/benchmarks.md describes what it must do):
  *
  * <pre>
- * mvn -o -Pquick -pl standalone -am test -Dexcluded.test.groups=swarm \
+ * mvn -o -Pquick -pl system-tests -am test -Dexcluded.test.groups=swarm \
  *     -Dtest=CompactionTest -Dsurefire.failIfNoSpecifiedTests=false -Dkafka.peer=SCRIPT
  * </pre>
  */
@@ -39,7 +39,7 @@ class CompactionTest {
     private static UpOptions options;
     private static Standalone node;
 
-    /** With a port of its own, so that clients find it again after a restart. */
+    /** Uses a fixed port, so that clients can reconnect after a restart. */
     @BeforeAll
     static void start() throws Exception {
         options =
@@ -58,7 +58,7 @@ class CompactionTest {
     }
 
     @Test
-    void theSameRecordsStayAsInAStockKafka() throws Exception {
+    void theSameRecordsAreRetainedAsInAStockKafka() throws Exception {
         String peer = System.getProperty("kafka.peer");
         if (peer != null) {
             record(peer);
@@ -96,7 +96,7 @@ class CompactionTest {
     }
 
     @Test
-    void connectAndStreamsFindTheirStateAgain() throws Exception {
+    void connectAndStreamsRestoreTheirState() throws Exception {
         var apps = new StatefulApps(node.bootstrapServers(), directory);
         apps.round(Duration.ofSeconds(2));
         apps.assertCompacted();

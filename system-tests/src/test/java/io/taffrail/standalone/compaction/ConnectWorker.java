@@ -20,8 +20,8 @@ import org.apache.kafka.connect.storage.KafkaStatusBackingStore;
 import org.apache.kafka.connect.util.SharedTopicAdmin;
 
 /**
- * A worker of Kafka Connect in its distributed mode, put together as Kafka's own program does it,
- * but without its HTTP server. All that it knows is in its three compacted topics.
+ * A Kafka Connect worker in distributed mode, assembled as in Kafka's own main class but without
+ * the HTTP server. All its state is in its three compacted topics.
  */
 final class ConnectWorker implements AutoCloseable {
 
@@ -87,7 +87,7 @@ final class ConnectWorker implements AutoCloseable {
         return settings;
     }
 
-    /** Once it is this worker that looks after connectors. */
+    /** Creates the connector once this worker is the leader. */
     void create(String connector, Map<String, String> settings) throws Exception {
         var created = new CompletableFuture<Object>();
         Map<String, String> named = new HashMap<>(settings);
@@ -106,7 +106,7 @@ final class ConnectWorker implements AutoCloseable {
         created.get(PATIENCE_S, TimeUnit.SECONDS);
     }
 
-    /** Those that the worker has read from its topic. */
+    /** The connectors that the worker has read from its topic. */
     List<String> connectors() throws Exception {
         var found = new CompletableFuture<List<String>>();
         herder.connectors((failure, names) -> {
@@ -124,7 +124,7 @@ final class ConnectWorker implements AutoCloseable {
         herder.stop();
     }
 
-    /** Topics whose segments end every second, and are compacted at once. */
+    /** Settings for topics that roll a segment every second, and are compacted immediately. */
     static final class OftenCompacted {
 
         static final Duration SEGMENT = Duration.ofSeconds(1);

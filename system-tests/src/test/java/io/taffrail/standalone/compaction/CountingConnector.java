@@ -10,7 +10,7 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
-/** Writes 0, 1, 2 … to a topic. Where it has got to is nowhere but in Connect's own topics. */
+/** Writes 0, 1, 2 … to a topic. Its position is stored only in Connect's own topics. */
 public final class CountingConnector extends SourceConnector {
 
     static final String TOPIC = "topic";
@@ -48,7 +48,7 @@ public final class CountingConnector extends SourceConnector {
         return VERSION;
     }
 
-    /** Goes on after the last number that Connect has stored for it. */
+    /** Continues after the last number that Connect has stored for it. */
     public static final class Counting extends SourceTask {
 
         private static final Map<String, String> SOURCE = Map.of("source", "numbers");

@@ -14,8 +14,8 @@ import org.apache.kafka.streams.state.Stores;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application of Kafka Streams that remembers the last value of each key. Its store is in
- * memory, so after a start all of it comes from the compacted changelog.
+ * A Kafka Streams application that keeps the latest value of each key. Its store is in memory, so
+ * after a restart it is restored entirely from the compacted changelog.
  */
 final class LatestValues implements AutoCloseable {
 
@@ -24,8 +24,8 @@ final class LatestValues implements AutoCloseable {
     private final KafkaStreams streams;
 
     /**
-     * @param topic its input, of texts
-     * @param directory for its lock
+     * @param topic the input topic, which contains strings
+     * @param directory the directory for its lock
      */
     LatestValues(String bootstrapServers, String topic, Path directory) {
         var settings = new Properties();
@@ -34,7 +34,8 @@ final class LatestValues implements AutoCloseable {
         settings.put("state.dir", directory.toString());
         settings.put("commit.interval.ms", "200");
         settings.put("auto.offset.reset", "earliest");
-        // It leaves its group without a word, and the next one waits for that long.
+        // It does not send a request to leave its group, so the next instance waits for this
+        // timeout.
         settings.put("session.timeout.ms", "6000");
         OftenCompacted.SETTINGS.forEach((name, value) -> settings.put("topic." + name, value));
         var builder = new StreamsBuilder();
@@ -53,7 +54,7 @@ final class LatestValues implements AutoCloseable {
         return streams.state() == KafkaStreams.State.RUNNING;
     }
 
-    /** Null for a key that it does not know; once it runs. */
+    /** Null for an unknown key. Available once the application is running. */
     @Nullable String of(String key) {
         return streams.store(
                         StoreQueryParameters.fromNameAndType(

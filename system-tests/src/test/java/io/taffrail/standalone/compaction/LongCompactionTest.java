@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** As {@link CompactionTest} does it with Connect and Streams, for minutes and with kill -9. */
+/**
+ * Like the Connect and Streams test of {@link CompactionTest}, but for minutes and with kill -9.
+ */
 @Tag("system")
 @Tag("swarm")
 class LongCompactionTest {
@@ -19,7 +21,7 @@ class LongCompactionTest {
     @TempDir Path directory;
 
     @Test
-    void connectAndStreamsFindTheirStateAgainAfterEachKill() throws Exception {
+    void connectAndStreamsRestoreTheirStateAfterEachKill() throws Exception {
         try (var node = new NodeProcess(directory)) {
             node.start("log.cleaner.backoff.ms=100");
             var apps = new StatefulApps(node.bootstrapServers(), directory);

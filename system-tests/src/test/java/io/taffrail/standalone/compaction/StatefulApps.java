@@ -19,8 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Kafka Connect and Kafka Streams beside each other. Both keep their state in compacted topics, and
- * have lost all memory after each round.
+ * Runs Kafka Connect and Kafka Streams together. Both keep their state in compacted topics, and
+ * lose their in-memory state after each round.
  */
 final class StatefulApps {
 
@@ -49,9 +49,8 @@ final class StatefulApps {
     }
 
     /**
-     * Starts both anew, finds the state of the round before, and adds to it.
-     *
-     * @param duration for how long values of keys are replaced
+     * Restarts both, checks the state of the previous round, and adds to it.
+     * @param duration how long to keep overwriting the values of keys
      */
     void round(Duration duration) throws Exception {
         int round = rounds++;
@@ -92,7 +91,9 @@ final class StatefulApps {
                                 assertThat(values.of(key)).as(key).isEqualTo(value)));
     }
 
-    /** All keys in the first round; later only the first ones, so that the rest are old. */
+    /**
+     * Writes all keys in the first round, and later only the first keys, so that the rest are old.
+     */
     private void write(int round, Duration duration) {
         var toText = new StringSerializer();
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrapServers);
@@ -121,7 +122,7 @@ final class StatefulApps {
         }
     }
 
-    /** The topics with the state have been compacted, or nothing was shown. */
+    /** The state topics must have been compacted, or the test proves nothing. */
     void assertCompacted() {
         for (String topic : List.of("latest-values-latest-changelog", "connect-offset")) {
             await().atMost(PATIENCE)
@@ -133,7 +134,7 @@ final class StatefulApps {
         }
     }
 
-    /** No number is missing, and the count began once. */
+    /** No number is missing, and the count started only once. */
     void assertCounted() {
         long next = 0;
         for (var record :

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** All records of a partition, as a consumer gets them that reads from its start to its end. */
+/** All records of a partition, as read by a consumer from start to end. */
 final class WholeLog {
 
     private WholeLog() {}

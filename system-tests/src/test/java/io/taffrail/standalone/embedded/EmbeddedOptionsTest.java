@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What can be asked of an embedded cluster, and what the page about it says. */
+/** The options of an embedded cluster, and their documentation. */
 class EmbeddedOptionsTest {
 
     @EmbeddedTaffrail(brokerProperties = {"log.retention.ms=1000", "message.max.bytes = 2000"})
@@ -42,7 +42,7 @@ class EmbeddedOptionsTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedByName() {
+    void anInvalidOptionIsRejectedWithItsName() {
         assertThatThrownBy(() -> options(WithHalfASetting.class))
                 .hasMessageContaining("'log.retention.ms': use name=value");
         assertThatThrownBy(() -> options(WithATopicTwice.class))
@@ -56,7 +56,7 @@ class EmbeddedOptionsTest {
     }
 
     @Test
-    void beforeItsClassThereIsNoCluster() {
+    void thereIsNoClusterBeforeTheTestClassStarts() {
         assertThatThrownBy(() -> new TaffrailExtension().cluster())
                 .hasMessageContaining("make the field static");
     }

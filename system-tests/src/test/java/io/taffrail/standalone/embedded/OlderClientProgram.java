@@ -2,7 +2,7 @@ package io.taffrail.standalone.embedded;
 
 import org.apache.kafka.clients.producer.KafkaProducer;
 
-/** A process of tests that ends without closing its cluster, as a debugger ends one. */
+/** A test process that exits without closing its cluster, as when a debugger stops it. */
 final class OlderClientProgram {
 
     private OlderClientProgram() {}

@@ -22,7 +22,7 @@ import org.opentest4j.AssertionFailedError;
 import org.slf4j.LoggerFactory;
 
 /**
- * The packed cluster in a project that has an older client of Kafka and none of the node's
+ * The packaged cluster in a project that has an older Kafka client and none of the node's
  * libraries.
  */
 @Tag("system")
@@ -31,7 +31,7 @@ class OlderClientTest {
     private static final Path TARGET = Path.of("target").toAbsolutePath();
 
     @Test
-    void theClusterRunsBesideItAndEndsWithTheTests() throws IOException {
+    void theClusterRunsWithTheOlderClientAndExitsWithTheTests() throws IOException {
         Program tests =
                 Program.run(
                         "env",

@@ -32,13 +32,13 @@ class RegisteredClusterTest {
     class WithinTheClass {
 
         @Test
-        void theSameClusterIsMeant(EmbeddedCluster taffrail) {
+        void theParameterIsTheRegisteredCluster(EmbeddedCluster taffrail) {
             assertThat(taffrail).isSameAs(TAFFRAIL.cluster());
         }
     }
 
     @Test
-    void itHasTheTopicsAndPartitionsThatWereAskedFor() throws Exception {
+    void itHasTheRequestedTopicsAndPartitions() throws Exception {
         assertThat(get(TAFFRAIL.cluster(), "/topics")).contains("\"orders\"", "\"payments\"");
         assertThat(get(TAFFRAIL.cluster(), "/topics/payments/partitions"))
                 .contains("\"partition\":3")
@@ -46,7 +46,7 @@ class RegisteredClusterTest {
     }
 
     @Test
-    void aTopicThatIsThereIsNotCreatedAgain() {
+    void anExistingTopicIsNotCreatedAgain() {
         TAFFRAIL.cluster().createTopic("later", 1);
 
         assertThatThrownBy(() -> TAFFRAIL.cluster().createTopic("later", 1))
@@ -55,7 +55,7 @@ class RegisteredClusterTest {
     }
 
     @Test
-    void anotherOneStandsBesideItAndLeavesNothingBehind() throws Exception {
+    void aSecondClusterRunsConcurrentlyAndLeavesNothingBehind() throws Exception {
         String property = "spring.kafka.bootstrap-servers";
         String before = System.getProperty(property);
         EmbeddedCluster other = EmbeddedCluster.start(EmbeddedOptions.defaults());
@@ -76,7 +76,7 @@ class RegisteredClusterTest {
     }
 
     @Test
-    void itChangesNothingInTheProcessOfTheTests() throws Exception {
+    void itChangesNothingInTheTestProcess() throws Exception {
         Properties properties = (Properties) System.getProperties().clone();
         Set<String> threads = threads();
 
@@ -86,7 +86,7 @@ class RegisteredClusterTest {
         assertThat(threads()).isSubsetOf(threads);
     }
 
-    /** Without those of the JDK's own pools, which come and go. */
+    /** Excludes the short-lived threads of the JDK's own pools. */
     private static Set<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
@@ -96,7 +96,7 @@ class RegisteredClusterTest {
     }
 
     @Test
-    void aTakenPortIsNamed() {
+    void aPortInUseIsReported() {
         int taken = URI.create(TAFFRAIL.cluster().httpUrl()).getPort();
 
         assertThatThrownBy(() -> EmbeddedCluster.start(atPort(taken)))

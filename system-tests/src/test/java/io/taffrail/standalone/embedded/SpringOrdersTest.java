@@ -15,7 +15,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
-/** The address is there before the context, also where one instance is made for the class. */
+/** The address is set before the context starts, even with one test instance per class. */
 @EmbeddedTaffrail(topics = "orders", httpUrlProperty = "taffrail.http")
 @SpringJUnitConfig
 @DirtiesContext
@@ -51,7 +51,7 @@ class SpringOrdersTest {
     private String http;
 
     @Test
-    void aTemplateOfSpringSendsThere(EmbeddedCluster taffrail) throws Exception {
+    void aSpringTemplateSendsToTheCluster(EmbeddedCluster taffrail) throws Exception {
         var sent = template.send("orders", 1, "k", "v").get().getRecordMetadata();
 
         assertThat(sent.partition()).isEqualTo(1);

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** It fetches Debezium, and starts a database and a worker. */
+/** Downloads Debezium, and starts a database and a worker. */
 @Tag("swarm")
 class ChangeDataCaptureTest {
 
     @TempDir private Path data;
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSaysAlsoAfterARestartOfTaffrail() throws Exception {
+    void everyCommandPrintsTheDocumentedOutputEvenAfterARestartOfTaffrail() throws Exception {
         var options =
                 new UpOptions(data, FreePorts.next(), FreePorts.next(), "127.0.0.1", Map.of());
         Standalone node = Standalone.start(options);

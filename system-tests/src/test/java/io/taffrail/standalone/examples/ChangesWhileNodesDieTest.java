@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Debezium brings each row's last state while its worker, brokers and gateways are killed. */
+/** Debezium delivers each row's final state while its worker, brokers and gateways are killed. */
 @Tag("system")
 @Tag("alone")
 @Tag("swarm")
@@ -46,13 +46,13 @@ class ChangesWhileNodesDieTest {
         }
     }
 
-    /** A process is killed as soon as the changes are there: they are then on their way. */
+    /** A process is killed as soon as the changes are made, while they are in flight. */
     private static void changeAllRowsWhileNodesDie(
             Example example, LocalCluster cluster, int round) {
         String broker = "broker-" + (1 + round % 3);
         String gateway = "gateway-" + (1 + round % 2);
         change(example, round, 0);
-        // Where no init collects ended processes, the script would take it for one that runs.
+        // If no init process reaps it, the script would mistake the dead process for a running one.
         example.run("kill -9 $(<target/connect.pid); rm target/connect.pid");
         example.follow("./run", "PostgreSQL is at …");
         change(example, round, 1);

@@ -4,12 +4,12 @@ import io.taffrail.standalone.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** It fetches Kafka Connect, and starts two workers, of which it kills one. */
+/** Downloads Kafka Connect, starts two workers, and kills one. */
 @Tag("swarm")
 class ConnectTest {
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         try (var example = Example.copy("connect", Node.shared())) {
             try {
                 example.followReadme();

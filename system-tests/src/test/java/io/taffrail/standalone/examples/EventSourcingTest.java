@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EventSourcingTest {
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         try (var example = Example.copy("event-sourcing", Node.shared())) {
             example.withoutMaven("shop.OrderService", Libraries.OF_SPRING).followReadme();
         }
@@ -19,7 +19,7 @@ class EventSourcingTest {
 
     @Test
     @Tag("swarm")
-    void mavenStartsItWithNothingButItsFolder(@TempDir Path data) throws Exception {
+    void mavenStartsItWithOnlyItsDirectory(@TempDir Path data) throws Exception {
         try (Standalone node = Standalone.start(Node.options(data));
                 var example = Example.copy("event-sourcing", node)) {
             example.followReadme();

@@ -51,7 +51,7 @@ class ExactResultsTest {
             int sold =
                     sellWhileProcessesDie(
                             cluster, example, start, number -> producer.send(purchase(number)));
-            // Ends the last window.
+            // Closes the last window.
             producer.send(purchase("last", 0, Instant.parse("2027-01-01T00:00:00Z")));
             producer.flush();
             assertSumsAreExact(servers, sold);
@@ -88,9 +88,8 @@ class ExactResultsTest {
     }
 
     /**
-     * Each of them is killed while records are written.
-     *
-     * @return how many were written
+     * Each process is killed while records are written.
+     * @return the number of records written
      */
     private static int sellWhileProcessesDie(
             LocalCluster cluster, Example example, Runnable start, IntConsumer seller) {
@@ -112,7 +111,7 @@ class ExactResultsTest {
         return sold;
     }
 
-    /** In five seconds, so that results are committed in the midst of them. */
+    /** Spread over five seconds, so that results are committed in between. */
     private static int sell(IntConsumer seller, int first) {
         for (int i = 0; i < SOLD_EACH; i++) {
             seller.accept(first + i);

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A folder of {@code examples/} as its reader has it: a copy, in which the commands of its README
- * are typed in their order. All addresses in it are those of the test.
+ * Runs the commands of an example's README in order, in a copy of its directory under {@code
+ * examples/}. All addresses are replaced with those of the test.
  */
 final class Example implements AutoCloseable {
 
@@ -27,10 +27,13 @@ final class Example implements AutoCloseable {
     private static final Duration WAIT = Duration.ofSeconds(60);
     private static final Duration AGAIN = Duration.ofMillis(100);
 
-    /** Where the examples' own programs listen. */
+    /** The ports of the examples' own programs. */
     private static final List<String> PORTS = List.of("8090", "8083", "8084", "5433");
 
-    /** Curl shows its progress only where it prints to a file, and what never ends is ended. */
+    /**
+     * Hides the progress meter that curl shows when its output is redirected, and limits the
+     * duration of endless streams.
+     */
     private static final String CURL =
             """
             curl() {
@@ -69,7 +72,7 @@ final class Example implements AutoCloseable {
 
     static Example copy(String name, String httpUrl, String bootstrapServers) throws IOException {
         Map<String, String> addresses = new LinkedHashMap<>();
-        // Ports first: the node's may have one of them within.
+        // Replace the ports first, because the node's port may contain one of them.
         PORTS.forEach(port -> addresses.put(port, "" + FreePorts.next()));
         addresses.put("localhost:8080", httpUrl.substring("http://".length()));
         addresses.put("localhost:9092", bootstrapServers);
@@ -101,10 +104,9 @@ final class Example implements AutoCloseable {
     }
 
     /**
-     * Compiles and starts the program as {@code mvn} would, in a third of the time. With the tag
-     * {@code swarm} the tests start Maven itself.
-     *
-     * @param libraries the class path that its {@code pom.xml} would give it
+     * Compiles and starts the program as {@code mvn} would, in a third of the time. The tests
+     * tagged {@code swarm} run Maven itself.
+     * @param libraries the class path that its {@code pom.xml} would produce
      */
     Example withoutMaven(String mainClass, String libraries) {
         shell.run(
@@ -123,7 +125,7 @@ final class Example implements AutoCloseable {
         return this;
     }
 
-    /** Types each command, and expects what stands below it. */
+    /** Runs each command, and expects the output shown below it. */
     void followReadme() throws IOException {
         String readme = Files.readString(EXAMPLES.resolve(name).resolve("README.md"));
         List<ConsoleStep> steps = ConsoleStep.of(readme);
@@ -131,14 +133,14 @@ final class Example implements AutoCloseable {
         steps.forEach(step -> follow(step.command(), step.output()));
     }
 
-    /** Types a command that could stand in the README, with the addresses from there. */
+    /** Runs a command written as in the README, with the README's addresses. */
     void follow(String typed, String output) {
         String command = addressed(typed, addresses);
         Pattern expected = ConsoleStep.pattern(addressed(output, addresses));
         if (command.endsWith("&")) {
             shell.start(command, expected);
         } else if (isRead(command)) {
-            // What was written before may still be on its way through the example.
+            // Earlier records may still be in flight through the example.
             await(command)
                     .atMost(WAIT)
                     .pollInterval(AGAIN)
@@ -148,7 +150,7 @@ final class Example implements AutoCloseable {
         }
     }
 
-    /** What a command prints. */
+    /** Returns the output of a command. */
     String run(String typed) {
         return shell.run(addressed(typed, addresses));
     }

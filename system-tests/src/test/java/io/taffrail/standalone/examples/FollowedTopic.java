@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The committed records of a topic with one partition, from the first one on. */
+/** The committed records of a single-partition topic, from the beginning. */
 final class FollowedTopic implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(200);
@@ -33,7 +33,7 @@ final class FollowedTopic implements AutoCloseable {
         consumer.seekToBeginning(partitions);
     }
 
-    /** Hands over what came since the last call. */
+    /** Passes on the records that have arrived since the last call. */
     void read(Consumer<ConsumerRecord<String, String>> reader) {
         var records = consumer.poll(POLL);
         while (!records.isEmpty()) {

@@ -6,16 +6,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The libraries of the examples, out of those that the tests have anyway. */
+/** The class paths of the examples, taken from the test class path. */
 final class Libraries {
 
-    /** What kafka-streams brings. */
+    /** kafka-streams and its dependencies. */
     static final String OF_STREAMS =
             jars("kafka-streams-", "kafka-clients-", "slf4j-api-", "jackson-");
 
     /**
-     * What the starters for web applications and for Kafka bring. Spring Boot configures all that
-     * it finds, so the rest of the tests' libraries stays out.
+     * The dependencies of the web and Kafka starters. Spring Boot configures everything that it
+     * finds, so the other test libraries are excluded.
      */
     static final String OF_SPRING =
             jars(
@@ -49,8 +49,8 @@ final class Libraries {
                             "jspecify-",
                             "kafka-clients-")
                     + File.pathSeparator
-                    // The only one that the tests must not have: a node would be configured with
-                    // it.
+                    // The only library that must not be on the test class path, because it would be
+                    // auto-configured in a node.
                     + Path.of("target", "examples").toAbsolutePath()
                     + File.separator
                     + "*";

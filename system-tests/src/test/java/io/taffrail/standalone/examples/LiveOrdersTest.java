@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class LiveOrdersTest {
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         try (var example = Example.copy("live-orders", Node.shared())) {
             example.followReadme();
         }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LogAggregationTest {
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         try (var example = Example.copy("log-aggregation", Node.shared())) {
             example.followReadme();
         }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * It fetches Kafka Connect, and starts a worker. A second node is the Kafka from which a team
- * comes.
+ * Downloads Kafka Connect, and starts a worker. A second node plays the Kafka cluster that is
+ * migrated from.
  */
 @Tag("swarm")
 class MovingFromKafkaTest {
@@ -76,7 +76,7 @@ class MovingFromKafkaTest {
                 "appended " + (last - first + 1) + " records");
     }
 
-    /** Kafka's tools, under the names that its archive gives them. */
+    /** Kafka's tools, under the names that they have in its distribution. */
     private Path tools() throws IOException {
         Path bin = Files.createDirectory(data.resolve("bin"));
         tool(bin, "kafka-get-offsets.sh", "org.apache.kafka.tools.GetOffsetShell");

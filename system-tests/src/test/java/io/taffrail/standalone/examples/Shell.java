@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/** One bash for all commands of a page, as its reader has one: its variables and jobs stay. */
+/**
+ * One bash process for all commands of a page, so that variables and jobs persist as they do for a
+ * reader.
+ */
 final class Shell implements AutoCloseable {
 
     private static final Duration WAIT = Duration.ofSeconds(150);
@@ -34,7 +37,7 @@ final class Shell implements AutoCloseable {
         run("set -m");
     }
 
-    /** What the command prints until it ends. */
+    /** Returns the output of the command once it exits. */
     String run(String command) {
         String end = "-- end of command " + ++commands;
         int from = printed.length();
@@ -43,7 +46,7 @@ final class Shell implements AutoCloseable {
         return printed.substring(from, printed.indexOf(end, from)).strip();
     }
 
-    /** Starts a program that goes on, and waits until it has printed this. */
+    /** Starts a long-running program, and waits until it has printed the expected output. */
     void start(String command, Pattern expected) {
         Path log = directory.resolve("job-" + ++commands + ".log");
         String program = command.substring(0, command.lastIndexOf('&'));
@@ -71,7 +74,7 @@ final class Shell implements AutoCloseable {
                 count = output.read(part);
             }
         } catch (IOException closed) {
-            // What was printed before counts.
+            // Keep the output read so far.
         }
     }
 

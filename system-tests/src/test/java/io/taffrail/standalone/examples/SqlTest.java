@@ -4,12 +4,12 @@ import io.taffrail.standalone.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** It fetches Flink, and starts a cluster of it. */
+/** Downloads Flink, and starts a Flink cluster. */
 @Tag("swarm")
 class SqlTest {
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         try (var example = Example.copy("sql", Node.shared())) {
             example.followReadme();
         }

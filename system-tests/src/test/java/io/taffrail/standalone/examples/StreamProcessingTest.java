@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamProcessingTest {
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         try (var example = Example.copy("stream-processing", Node.shared())) {
             example.withoutMaven("shop.Revenue", Libraries.OF_STREAMS).followReadme();
         }
@@ -19,7 +19,7 @@ class StreamProcessingTest {
 
     @Test
     @Tag("swarm")
-    void mavenStartsItWithNothingButItsFolder(@TempDir Path data) throws Exception {
+    void mavenStartsItWithOnlyItsDirectory(@TempDir Path data) throws Exception {
         try (Standalone node = Standalone.start(Node.options(data));
                 var example = Example.copy("stream-processing", node)) {
             example.followReadme();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Input that is wrong gets its defined answer, and costs nobody else anything. */
+/** Invalid input gets its defined error response, and does not affect other clients. */
 @Tag("system")
 class BadInputTest {
 
@@ -67,7 +67,7 @@ class BadInputTest {
     }
 
     @Test
-    void aBatchThatIsNotAsItWasSentIsRefusedByItsName() throws Exception {
+    void aCorruptBatchIsRejectedWithTheSpecificError() throws Exception {
         assertThat(produce(batch -> {})).isEqualTo(Errors.NONE);
         assertThat(produce(batch -> flip(batch, CRC_AT))).isEqualTo(Errors.CORRUPT_MESSAGE);
         assertThat(produce(batch -> flip(batch, batch.limit() - 1)))
@@ -87,7 +87,7 @@ class BadInputTest {
     }
 
     @Test
-    void anHttpBodyAboveTheBoundIsRefusedBeforeItIsTaken() throws IOException {
+    void anHttpBodyAboveTheLimitIsRejectedBeforeItIsRead() throws IOException {
         Path large = directory.resolve("large");
         Files.write(large, new byte[11 << 20]);
         assertThat(curl("-i -H 'Expect:' --data-binary @" + large + " URL/topics/bad/records"))
@@ -98,7 +98,7 @@ class BadInputTest {
     }
 
     @Test
-    void aRecordAboveTheTopicsBoundIsRefusedWithTheBound() throws IOException {
+    void aRecordAboveTheTopicsLimitIsRejectedWithTheLimit() throws IOException {
         Path large = directory.resolve("record");
         Files.write(large, new byte[2 << 20]);
         assertThat(curl("-i -H 'Expect:' --data-binary @" + large + " URL/topics/bad/records"))
@@ -106,7 +106,7 @@ class BadInputTest {
     }
 
     @Test
-    void lengthsAndNumbersThatAreNoneAreNamed() {
+    void invalidLengthsAndNumbersAreReported() {
         assertThat(curl("-i 'URL/topics/bad/records?from=sometime'")).contains("400", "sometime");
         assertThat(curl("-i 'URL/topics/bad/records?limit=-4'")).contains("400", "limit");
         assertThat(curl("-i -d x 'URL/topics/bad/records?partition=99'")).contains("404");
@@ -116,7 +116,7 @@ class BadInputTest {
     }
 
     @Test
-    void aSocketThatNeverReadsIsBoundedAndSlowsNobody() throws Exception {
+    void aSocketThatNeverReadsUsesLimitedMemoryAndDoesNotSlowOthers() throws Exception {
         curl("-d x URL/topics/before/records");
         curl("-d x URL/topics/slow/records");
         var uri = URI.create(node.httpUrl());
@@ -134,7 +134,7 @@ class BadInputTest {
                                         + "\"slow\"],\"from\":\"earliest\"}",
                                 true)
                         .get(10, TimeUnit.SECONDS);
-                // What the node takes for the load itself is not the other socket's.
+                // The memory that the load itself needs must not be attributed to the other socket.
                 produceFarMoreThanBuffersHold("before");
                 awaitReceived(received, 1);
                 long residentBefore = residentBytes();

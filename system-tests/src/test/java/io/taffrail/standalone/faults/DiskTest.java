@@ -40,7 +40,7 @@ class DiskTest {
     @TempDir Path directory;
 
     @Test
-    void aFullDiskRefusesAndGoesOnByItselfWhenThereIsRoom() throws Exception {
+    void aFullDiskRejectsWritesAndRecoversWhenSpaceIsFreed() throws Exception {
         try (var disk = SmallDisk.mount(directory, "small")) {
             Path filler = disk.fill(FILLER_MB);
             List<Future<RecordMetadata>> sent = new ArrayList<>();
@@ -79,7 +79,7 @@ class DiskTest {
     }
 
     @Test
-    void aBrokenDiskTakesItsPartitionsAndNoOthersOutOfService() throws Exception {
+    void aBrokenDiskTakesOnlyItsOwnPartitionsOffline() throws Exception {
         Path large = directory.resolve("large");
         try (var disk = SmallDisk.mount(directory, "broken")) {
             String onBroken;
@@ -103,7 +103,7 @@ class DiskTest {
         }
     }
 
-    /** An empty log in the other directory would hide the records and give their offsets again. */
+    /** An empty log in the other directory would hide the records and reuse their offsets. */
     private void assertServesTheRestAfterARestart(SmallDisk disk, String onBroken, String onLarge)
             throws Exception {
         try (var node = start(disk);
@@ -119,7 +119,7 @@ class DiskTest {
                 directory.resolve("data"), List.of(disk.path(), directory.resolve("large")));
     }
 
-    /** Makes topics until one has its log, with one record in it, in that directory. */
+    /** Creates topics until one has its log, containing one record, in that directory. */
     private static String topicOn(NodeOnDisks node, Path wanted) throws Exception {
         try (Admin admin = admin(node);
                 var producer = producer(node, false)) {
@@ -148,7 +148,7 @@ class DiskTest {
         }
     }
 
-    /** What a producer that tries once is told, or null when its record was taken. */
+    /** The error of a producer that does not retry, or null if its record was accepted. */
     private static Throwable refusal(KafkaProducer<byte[], byte[]> producer, String topic)
             throws InterruptedException {
         try {
@@ -159,7 +159,9 @@ class DiskTest {
         }
     }
 
-    /** Every record of the patient producer is there once, in order, where it was acknowledged. */
+    /**
+     * Every record of the retrying producer is stored once, in order, at its acknowledged offset.
+     */
     private static void assertHolds(
             NodeOnDisks node, String topic, List<Future<RecordMetadata>> sent) throws Exception {
         Map<Integer, Long> offsets = new HashMap<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that lacks memory, or a thread that it cannot serve without, ends within seconds. */
+/** A node that runs out of memory or loses an essential thread exits within seconds. */
 @Tag("system")
 class EndOfProcessTest {
 
@@ -35,11 +35,11 @@ class EndOfProcessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-Acceptor", "partitions-0"})
-    void aThreadThatIsGoneEndsTheNodeByName(String thread) throws Exception {
+    void theLossOfAThreadStopsTheNodeAndReportsTheThread(String thread) throws Exception {
         endsTheNode(thread);
     }
 
-    /** Each is a start of a node, which takes long. */
+    /** Each case starts a node, which is slow. */
     @Tag("swarm")
     @ParameterizedTest
     @ValueSource(
@@ -51,7 +51,7 @@ class EndOfProcessTest {
                 "sync-",
                 "coordinators"
             })
-    void everyOtherThreadThatItNeedsDoesSoToo(String thread) throws Exception {
+    void theLossOfAnyOtherEssentialThreadStopsTheNode(String thread) throws Exception {
         endsTheNode(thread);
     }
 
@@ -67,7 +67,7 @@ class EndOfProcessTest {
     }
 
     @Test
-    void usedUpDirectMemoryEndsTheNodeWithWhatGivesMore() throws Exception {
+    void exhaustedDirectMemoryStopsTheNodeWithARemedy() throws Exception {
         node.start();
         FullMemory.ofBuffers(node.pid(), directory);
 

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The main class of a node like any other, whose threads a debugger can end: wherever they are just
- * then, as an error of the JVM itself comes.
+ * The main class of a normal node whose threads a debugger can kill at any point, as an internal
+ * JVM error would.
  */
 public final class EndedThreads {
 
-    /** Not one that is caught and survived: Tomcat and Netty let it pass. */
+    /** An error that is not recovered from: Tomcat and Netty let it propagate. */
     static final Error END_OF_THREAD = new UnknownError("a test ends this thread");
 
     private EndedThreads() {}
@@ -26,13 +26,13 @@ public final class EndedThreads {
         Standalone.main(arguments);
     }
 
-    /** What makes a node listen for {@link #endThread}. */
+    /** The JVM option that makes a node listen for {@link #endThread}. */
     public static String option(int port) {
         return "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + port;
     }
 
     /**
-     * @param thread a part of its name
+     * @param thread a part of the thread's name
      */
     public static void endThread(int port, String thread) throws Exception {
         AttachingConnector sockets =
@@ -56,7 +56,10 @@ public final class EndedThreads {
         }
     }
 
-    /** A node with its own main class gets a preallocated error, but none that ends the node. */
+    /**
+     * For a node with its regular main class, uses a preallocated error that does not itself stop
+     * the node.
+     */
     private static ObjectReference errorIn(VirtualMachine node) {
         List<ReferenceType> here = node.classesByName(EndedThreads.class.getName());
         return here.isEmpty()

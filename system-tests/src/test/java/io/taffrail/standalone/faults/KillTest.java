@@ -26,9 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * kill -9 in the middle of a load, again and again. The producer lives on and sends again what was
- * not acknowledged: afterwards every record is there, once, in order, and at the offset that its
- * acknowledgement named.
+ * Repeats kill -9 under load. The producer keeps running and retries unacknowledged records.
+ * Afterwards every record is stored once, in order, and at its acknowledged offset.
  */
 @Tag("system")
 @Tag("smoke")
@@ -59,14 +58,14 @@ class KillTest {
         }
     }
 
-    /** A start says what it has recovered; it may serve before that. */
+    /** A starting node logs what it has recovered, but may serve requests before that. */
     private static void awaitWordOfRecovery(NodeProcess node) {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() ->
                         assertThat(node.output()).contains("after an unclean shutdown: recovered"));
     }
 
-    /** The offset that each record's acknowledgement named. */
+    /** Returns the acknowledged offset of each record. */
     private static long[] loadAndKill(NodeProcess node, String topic, double killAt)
             throws Exception {
         long[] ackedOffsets = new long[RECORDS];
@@ -86,7 +85,7 @@ class KillTest {
                             }
                         });
                 if (i == (int) (RECORDS * killAt)) {
-                    // Before that there may be no log that a start could recover.
+                    // Before that, there may be no log to recover.
                     await().until(() -> acked.get() > 0);
                     node.kill();
                     node.start();

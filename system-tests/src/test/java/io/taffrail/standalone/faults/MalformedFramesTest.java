@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A hundred thousand frames that are no requests: random ones, valid ones with bytes changed or cut
- * off, unknown keys and versions, lengths that lie. The node answers or closes; it never dies,
- * grows or stops to serve others.
+ * Sends a hundred thousand malformed frames: random bytes, modified or truncated requests, unknown
+ * keys and versions, and wrong lengths. The node responds or closes the connection. It never
+ * crashes, grows, or stops serving other clients.
  */
 @Tag("system")
 class MalformedFramesTest {
@@ -44,7 +44,7 @@ class MalformedFramesTest {
     @TempDir Path directory;
 
     @Test
-    void aHundredThousandMalformedFramesHurtNobody() throws Exception {
+    void aHundredThousandMalformedFramesDoNoHarm() throws Exception {
         System.out.println("MalformedFramesTest: seed " + SEED);
         valid = validFrames();
         try (var node = new NodeProcess(directory)) {
@@ -81,7 +81,7 @@ class MalformedFramesTest {
                     new DataInputStream(socket.getInputStream()).read();
                 }
             } catch (IOException closed) {
-                // What a malformed frame deserves.
+                // Expected for a malformed frame.
             }
         }
         return sent;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One broker with many partitions: what a start costs must not grow with its logs. */
+/** One broker with many partitions: the cost of a start must not grow with its logs. */
 @Tag("system")
 class ManyPartitionsTest {
 
@@ -74,7 +74,7 @@ class ManyPartitionsTest {
         }
     }
 
-    /** A record into every partition, which must get the offset that follows the earlier ones. */
+    /** Writes a record to every partition, and expects the next offset. */
     private static void fill(NodeProcess node, long offset) throws Exception {
         var serializer = new ByteArraySerializer();
         Map<String, Object> properties = client(node);

@@ -87,7 +87,7 @@ class RecoveryPageTest {
     }
 
     @Test
-    void aMissingLogIsOfflineUntilItsCopyIsPutBack() throws Exception {
+    void aMissingLogIsOfflineUntilItsCopyIsRestored() throws Exception {
         start();
         create("orders", 1);
         send(ORDERS, "a", "b");
@@ -138,7 +138,7 @@ class RecoveryPageTest {
     }
 
     @Test
-    void aDiskThatIsNotMountedPreventsTheStartUntilItIsGivenUp() throws Exception {
+    void anUnmountedDiskPreventsStartupUntilItIsAbandoned() throws Exception {
         Path second = directory.resolve("disk2");
         String disks =
                 "taffrail.broker.log-directories=" + directory.resolve("disk1") + "," + second;

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A record rotted while the node was stopped, and there is no other replica to mend it from. */
+/**
+ * A record was corrupted while the node was stopped, and there is no other replica to repair it
+ * from.
+ */
 @Tag("system")
 class RottenRecordTest {
 
@@ -76,7 +79,7 @@ class RottenRecordTest {
     }
 
     @Test
-    void everyDoorServesWhatIsWholeAndNamesWhatIsNot() throws Exception {
+    void everyApiServesIntactRecordsAndReportsCorruptOnes() throws Exception {
         try (var consumer =
                 new KafkaConsumer<>(
                         Map.of("bootstrap.servers", node.bootstrapServers()),

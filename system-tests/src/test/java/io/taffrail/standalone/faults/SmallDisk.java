@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A real file system of 64 MB that a test can fill or break: ext4 in a file, mounted over a loop
- * device. Only root may mount, so elsewhere the tests that need one are skipped, and say so.
+ * A real 64 MB file system that a test can fill or break: ext4 in a file, mounted through a loop
+ * device. Mounting requires root, so for other users the tests that need one are skipped with a
+ * message.
  */
 public final class SmallDisk implements AutoCloseable {
 
@@ -60,14 +61,14 @@ public final class SmallDisk implements AutoCloseable {
         return mountPoint;
     }
 
-    /** Takes space away until the filler is deleted. */
+    /** Occupies space until the filler is deleted. */
     public Path fill(int megabytes) throws Exception {
         Path filler = mountPoint.resolve("filler");
         run("fallocate", "-l", megabytes + "M", filler.toString());
         return filler;
     }
 
-    /** Takes all free space, as a program that keeps writing does. */
+    /** Occupies all free space, as a program that keeps writing does. */
     public void fillCompletely() throws Exception {
         run(
                 "sh",
@@ -86,7 +87,7 @@ public final class SmallDisk implements AutoCloseable {
                 "" + seconds);
     }
 
-    /** The file system finds itself damaged and takes no further write, as after a bad sector. */
+    /** Makes the file system detect an error and reject all writes, as after a bad sector. */
     public void breakDown() throws IOException {
         Files.writeString(Path.of("/sys/fs/ext4", device, "trigger_fs_error"), "1");
     }

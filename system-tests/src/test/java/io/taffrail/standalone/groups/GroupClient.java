@@ -6,22 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A client library that the tests run in groups, unmodified, each as a small program of its own. A
- * program is started with the bootstrap servers and reads lines:
+ * A client library that the tests run unmodified in consumer groups, each as a small separate
+ * program. A program is started with the bootstrap servers and reads commands, one per line: <ul>
+ * <li>{@code produce TOPIC FIRST COUNT} appends the numbers from FIRST on, each keyed by its value
+ * modulo twelve, and prints {@code produced COUNT} when all are acknowledged; <li>{@code consume
+ * TOPIC GROUP} joins the group, reads from the start if nothing is committed, and prints {@code
+ * assigned PARTITION…} whenever that changes, and {@code record PARTITION OFFSET KEY VALUE}. On
+ * SIGTERM it commits, leaves and exits. </ul>
  *
- * <ul>
- *   <li>{@code produce TOPIC FIRST COUNT} appends the numbers from FIRST on, each under the key of
- *       its rest by twelve, and prints {@code produced COUNT} when all are acknowledged;
- *   <li>{@code consume TOPIC GROUP} joins the group, reads from the start where nothing is
- *       committed, and prints {@code assigned PARTITION…} whenever that changes, and {@code record
- *       PARTITION OFFSET KEY VALUE}, until SIGTERM, at which it commits, leaves and ends.
- * </ul>
- *
- * <p>Some are Debian's, since Go's own registry and Python's are not reached from where the tests
- * run: python3-confluent-kafka 1.7.0, python3-kafka 2.0.2 and kafka-go 0.2.1, which all know
- * classic groups only. That kafka-go speaks Produce 2 and Fetch 2 whatever the server names,
- * versions that Kafka gave up in 4.0 (KIP-896). What later ones of it have, as the Writer with an
- * Addr, is not tested.
+ * <p>Some libraries are Debian's packages: python3-confluent-kafka 1.7.0, python3-kafka 2.0.2 and
+ * kafka-go 0.2.1, which support only classic groups. That kafka-go always sends Produce 2 and Fetch
+ * 2, which Kafka removed in 4.0 (KIP-896). Features of its later versions, such as the Writer with
+ * an Addr, are not tested.
  */
 enum GroupClient {
     JAVA_CLASSIC(java(JavaGroupProgram.class), "classic"),
@@ -36,7 +32,7 @@ enum GroupClient {
     PLATFORMATIC_CLASSIC(List.of("node", "node/platformatic.js"), "classic"),
     PLATFORMATIC_CONSUMER(List.of("node", "node/platformatic.js"), "consumer");
 
-    /** Where the programs lie, with what `./test` installs next to them. */
+    /** The directory of the programs, and of the packages that `./test` installs for them. */
     static final Path PROGRAMS = Path.of("target", "test-classes", "clients");
 
     private final List<String> program;
@@ -47,7 +43,7 @@ enum GroupClient {
         this.arguments = List.of(arguments);
     }
 
-    /** A program of its own, which waits for a line. */
+    /** Starts the program in a separate process, where it waits for a command. */
     GroupProgram start(String bootstrapServers) {
         List<String> command = new ArrayList<>(program);
         command.add(bootstrapServers);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Real clients in groups of a cluster of eight processes, all at once, while each gateway in turn
- * is killed: whichever coordinates a group, another one must take over what it knew.
+ * Runs real clients concurrently in groups on a cluster of eight processes, while each gateway is
+ * killed in turn. Whichever gateway coordinates a group, another must take over its state.
  */
 @Tag("system")
 @Tag("alone")
@@ -34,7 +34,7 @@ class GroupClientsOnClusterTest {
 
     private static final Duration WAIT = Duration.ofSeconds(120);
 
-    /** One of each library; the others speak through the same ones. */
+    /** One client per library. The other clients use the same libraries. */
     private static final List<GroupClient> CLIENTS =
             List.of(
                     GroupClient.KCAT,
@@ -45,8 +45,9 @@ class GroupClientsOnClusterTest {
                     GroupClient.KAFKA_GO);
 
     /**
-     * What leads and what coordinates, these find from the gateways, which are all they know. Not
-     * so kafka-python: it cannot begin while the first address that it tries does not answer.
+     * These clients bootstrap only from the gateways, and discover leaders and coordinators there.
+     * kafka-python is excluded, because it cannot start while the first address that it tries does
+     * not respond.
      */
     private static final Set<GroupClient> KNOW_GATEWAYS_ONLY =
             EnumSet.of(GroupClient.KCAT, GroupClient.JAVA_CONSUMER, GroupClient.KAFKAJS);
@@ -54,11 +55,14 @@ class GroupClientsOnClusterTest {
     private static LocalCluster cluster;
     private static Admin admin;
 
-    /** A client's part of the test, with the members that it has at the time. */
+    /** One client's part of the test, with its current members. */
     private static final class Part implements AutoCloseable {
         private final GroupScenario scenario;
 
-        /** The coordinator's least for consumer groups is 45 s, which no test should wait for. */
+        /**
+         * The coordinator's minimum session timeout for consumer groups is 45 s, too long for a
+         * test to wait.
+         */
         private final boolean hasLongSessions;
 
         private GroupProgram first;
@@ -117,7 +121,7 @@ class GroupClientsOnClusterTest {
         }
     }
 
-    /** What a part does at the same time as the others. */
+    /** A step that all parts run concurrently. */
     private interface Step {
         void of(Part part) throws Exception;
     }
@@ -135,7 +139,7 @@ class GroupClientsOnClusterTest {
     }
 
     @Test
-    void membersGoOnAndCommitsStayWhicheverGatewayIsKilled() throws Exception {
+    void membersContinueAndCommitsSurviveWhicheverGatewayIsKilled() throws Exception {
         List<Part> parts = CLIENTS.stream().map(Part::new).collect(Collectors.toList());
         try {
             each(parts, Part::twoMembersShare);

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Real clients, unmodified, in groups of a node. They mostly wait, so some do at once. */
+/**
+ * Real, unmodified clients in groups on one node. They mostly wait, so several run concurrently.
+ */
 @Tag("system")
 class GroupClientsTest {
 
@@ -25,7 +27,7 @@ class GroupClientsTest {
     static void start() throws Exception {
         GroupPrograms.install();
         node = new NodeProcess(directory);
-        // Members of consumer groups are told their session by the coordinator.
+        // Members of consumer groups get their session timeout from the coordinator.
         node.start(
                 "group.consumer.min.session.timeout.ms=6000",
                 "group.consumer.session.timeout.ms=6000",
@@ -54,7 +56,7 @@ class GroupClientsTest {
         }
     }
 
-    /** Through the library of two others. */
+    /** This client uses the same library as two others. */
     @ParameterizedTest
     @EnumSource(names = "SPRING_CLASSIC")
     @Tag("swarm")

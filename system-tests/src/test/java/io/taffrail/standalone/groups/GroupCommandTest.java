@@ -27,14 +27,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Groups by the command and over HTTP, as an operator types it; five records in a topic. */
+/**
+ * Manages groups with the command line and over HTTP, as an operator does, on a topic with five
+ * records.
+ */
 @Tag("system")
 class GroupCommandTest {
 
     private static final String LAUNCHER =
             Path.of("..", "taffrail").toAbsolutePath().normalize().toString();
 
-    /** A session lasts 45 s: whoever is faster was told. */
+    /** The session timeout is 45 s, so a faster takeover shows that the member left explicitly. */
     private static final Duration AT_ONCE = Duration.ofSeconds(30);
 
     private static String brokers;
@@ -59,8 +62,8 @@ class GroupCommandTest {
         Path printed = directory.resolve("printed");
         Process consuming =
                 new ProcessBuilder(
-                                // Whoever runs the tests in the background ignores Ctrl-C, and
-                                // what it starts would too.
+                                // A test run in the background ignores Ctrl-C, and its child
+                                // processes would inherit that.
                                 "env",
                                 "--default-signal=INT",
                                 LAUNCHER,
@@ -117,7 +120,7 @@ class GroupCommandTest {
     }
 
     @Test
-    void neitherMovesAGroupThatIsActive() throws Exception {
+    void neitherResetsAnActiveGroup() throws Exception {
         create("active");
         try (var member = LocalMember.join(brokers, "consumer", "active", "active")) {
             await().atMost(Duration.ofSeconds(60)).until(() -> member.values().size() == 5);
@@ -133,7 +136,7 @@ class GroupCommandTest {
     }
 
     @Test
-    void whoAsksWhatHeMayDoWithAGroupIsToldAsByAKafkaWithoutAuthorizer() throws Exception {
+    void authorizedOperationsOfAGroupMatchKafkaWithoutAnAuthorizer() throws Exception {
         create("operations");
         for (String protocol : List.of("classic", "consumer")) {
             String group = "operations-" + protocol;

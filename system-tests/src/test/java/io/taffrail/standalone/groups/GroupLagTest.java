@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The lag of a real group at every door, in a topic with five records of an hour ago. */
+/** The lag of a real group in every API, on a topic with five records that are an hour old. */
 @Tag("system")
 class GroupLagTest {
 
@@ -129,7 +129,7 @@ class GroupLagTest {
     }
 
     @Test
-    void whatWasDeletedUnreadIsLostAndNoLag() throws Exception {
+    void recordsDeletedUnreadCountAsLostAndNotAsLag() throws Exception {
         create("trimmed");
         var partition = new TopicPartition("trimmed", 0);
         admin.alterConsumerGroupOffsets("trimmed", Map.of(partition, new OffsetAndMetadata(1)))
@@ -143,7 +143,7 @@ class GroupLagTest {
     }
 
     @Test
-    void aSocketIsToldWhenAGroupCatchesUp() throws Exception {
+    void aSocketIsNotifiedWhenAGroupCatchesUp() throws Exception {
         create("watched");
         var partition = new TopicPartition("watched", 0);
         admin.alterConsumerGroupOffsets("watched", Map.of(partition, new OffsetAndMetadata(1)))
@@ -193,7 +193,7 @@ class GroupLagTest {
         }
     }
 
-    /** A member that is assigned everything and commits nothing by itself. */
+    /** A member that is assigned all partitions and does not commit automatically. */
     private static KafkaConsumer<String, String> member(String protocol, String name) {
         var strings = new StringDeserializer();
         var member =
@@ -227,7 +227,7 @@ class GroupLagTest {
                 .output();
     }
 
-    /** The lines about that group. */
+    /** The metric lines of the group. */
     private static String scraped(String name) {
         return Program.shell("curl -s " + url + "/actuator/prometheus | grep '\"" + name + "\"'")
                 .output();

@@ -18,15 +18,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A running program of a client: what it is told by lines, and what it has said. */
+/** A running client program: its input commands and its output. */
 final class GroupProgram implements AutoCloseable {
 
-    /** A record as a member got it. */
+    /** A record as a member received it. */
     record Got(int partition, long offset, String key, int value) {}
 
     private static final Duration WAIT = Duration.ofSeconds(120);
 
-    /** How kcat, which is a member as it is, says what it holds. */
+    /** The line with which kcat, which needs no wrapper program, reports its assignment. */
     private static final Pattern KCAT_HOLDS =
             Pattern.compile("% Group .* rebalanced .*(assigned|revoked): ?(.*)");
 
@@ -75,12 +75,12 @@ final class GroupProgram implements AutoCloseable {
         return this;
     }
 
-    /** Which partitions it last said that it holds. */
+    /** The assignment that it last reported. */
     Set<Integer> held() {
         return held;
     }
 
-    /** What it has got so far, in its order. */
+    /** The records received so far, in order. */
     List<Got> records() {
         return List.copyOf(records);
     }
@@ -94,18 +94,18 @@ final class GroupProgram implements AutoCloseable {
                 == end - first;
     }
 
-    /** As kill -9: it does not get to say that it leaves. */
+    /** Like kill -9: it cannot leave the group. */
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
-    /** As a service is stopped: it commits and leaves. */
+    /** A graceful stop: it commits and leaves. */
     void stop() throws InterruptedException {
         process.destroy();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("%s ends: %s", name, story()).isTrue();
     }
 
-    /** For the messages of tests that fail. */
+    /** For failure messages. */
     String story() {
         return "%s holds %s, got %d records and said %s"
                 .formatted(name, held, records.size(), otherLines);
@@ -128,7 +128,7 @@ final class GroupProgram implements AutoCloseable {
                 line = lines.readLine();
             }
         } catch (IOException killed) {
-            // What was said before counts.
+            // Keep the output read so far.
         }
     }
 

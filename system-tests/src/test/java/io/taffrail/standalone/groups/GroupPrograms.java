@@ -7,17 +7,17 @@ import io.taffrail.standalone.NodePackages;
 import io.taffrail.standalone.Program;
 import java.nio.file.Path;
 
-/** What the programs of the clients need, where it is not there yet. */
+/** Installs the missing dependencies of the client programs. */
 final class GroupPrograms {
 
     private static final Path GO = Path.of("target", "test-classes", "clients", "go");
 
-    /** What is built from its source, with the library where Debian's package has it. */
+    /** Built from source, against the library in Debian's package. */
     static final Path KAFKA_GO = GO.resolve("kafka_go").toAbsolutePath();
 
     private GroupPrograms() {}
 
-    /** The packages of npm, as the lock file names them; Debian's come with `./test`. */
+    /** Installs the npm packages in the lock file. `./test` installs the Debian packages. */
     static synchronized void install() {
         NodePackages.install();
         Program python = Program.run(Installed.PYTHON, "-c", "import kafka, confluent_kafka");

@@ -21,12 +21,15 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** What every client must see of a group, step by step, in one topic of four partitions. */
+/**
+ * The group behaviour that every client must observe, step by step, on one topic with four
+ * partitions.
+ */
 final class GroupScenario implements AutoCloseable {
 
     static final int PARTITIONS = 4;
 
-    /** Sessions end after six seconds; the rest is for two cores that do much else. */
+    /** Sessions time out after six seconds. The rest is an allowance for a busy machine. */
     private static final Duration WAIT = Duration.ofSeconds(120);
 
     private static final Set<Integer> ALL =
@@ -62,7 +65,9 @@ final class GroupScenario implements AutoCloseable {
                 .get();
     }
 
-    /** One member gets everything, each key's records in their order and from one partition. */
+    /**
+     * A single member receives everything, with each key's records in order and from one partition.
+     */
     GroupProgram oneMemberReadsAllInOrder() {
         GroupProgram member = join();
         awaitThat(() -> member.held().equals(ALL), member);
@@ -74,11 +79,11 @@ final class GroupScenario implements AutoCloseable {
         return member;
     }
 
-    /** A second member takes its share, and each gets what comes to its partitions. */
+    /** A second member takes its share, and each receives the records of its partitions. */
     GroupProgram aSecondMemberTakesHalf(GroupProgram first) {
         GroupProgram second = join();
         awaitThat(() -> isSplit(first, second), first, second);
-        // A fetch that a member sent before it gave a partition up may still bring it records.
+        // A fetch that a member sent before a partition was revoked may still return records.
         produceToAll(first, second);
         int from = produceToAll(first, second);
         for (GroupProgram member : List.of(first, second)) {
@@ -97,7 +102,9 @@ final class GroupScenario implements AutoCloseable {
         assertOrderByKey(survivor.records());
     }
 
-    /** Whoever comes back gets what has come meanwhile, and nothing that was read before. */
+    /**
+     * A restarted member receives the records written meanwhile, and none that were read before.
+     */
     GroupProgram aRestartedMemberGoesOnWhereItWas(GroupProgram member) throws Exception {
         member.stop();
         int from = produced;
@@ -156,7 +163,7 @@ final class GroupScenario implements AutoCloseable {
         return both.equals(ALL) && first.held().size() == half && second.held().size() == half;
     }
 
-    /** Produces a hundred, of which the members together must get every one. */
+    /** Produces a hundred records, all of which the members must receive between them. */
     int produceToAll(GroupProgram... members) {
         int from = produced;
         produce(100);
@@ -186,7 +193,7 @@ final class GroupScenario implements AutoCloseable {
         }
     }
 
-    /** What was read twice, as is right around a rebalance, counts where it first came. */
+    /** A record may be read twice during a rebalance. Only its first occurrence counts. */
     static void assertOrderByKey(List<Got> records) {
         Map<String, Integer> last = new HashMap<>();
         Set<Integer> seen = new HashSet<>();

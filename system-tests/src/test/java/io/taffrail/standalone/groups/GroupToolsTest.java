@@ -30,9 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Kafka 4.3.1's tools for groups, unmodified, on topics of two partitions with ten records each.
- */
+/** Kafka 4.3.1's group tools, unmodified, on topics of two partitions with ten records each. */
 @Tag("system")
 class GroupToolsTest {
 
@@ -63,7 +61,7 @@ class GroupToolsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void theConsoleConsumerGoesOnWhereItsGroupStopped(String protocol) throws Exception {
+    void theConsoleConsumerResumesWhereItsGroupStopped(String protocol) throws Exception {
         String name = create("console-" + protocol);
         assertThat(console(name, protocol, 20)).contains("0-0", "0-9", "1-0", "1-9");
         produce(name, 10, 11);
@@ -142,7 +140,7 @@ class GroupToolsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void theVerifiableConsumerReadsCommitsAndEnds(String protocol) throws Exception {
+    void theVerifiableConsumerReadsCommitsAndExits(String protocol) throws Exception {
         String name = create("verifiable-" + protocol);
         Program consumed =
                 Program.kafkaTool(
@@ -168,7 +166,7 @@ class GroupToolsTest {
     }
 
     @Test
-    void whatCoordinatorsKeepIsReadWithTheFormattersOfKafka() throws Exception {
+    void coordinatorRecordsAreReadableWithKafkasFormatters() throws Exception {
         String name = create("formatted");
         try (var member = LocalMember.join(brokers, "classic", name, name)) {
             await().atMost(Duration.ofSeconds(60)).until(() -> member.values().size() == 20);

@@ -20,7 +20,7 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** kafka-clients in a group, driven by lines: see GroupClient. */
+/** kafka-clients in a group, controlled by input lines; see GroupClient. */
 final class JavaGroupProgram {
 
     static final int AUTO_COMMIT_MS = 200;
@@ -35,7 +35,7 @@ final class JavaGroupProgram {
                 words -> consume(memberSettings(servers, protocol, words[2]), words[1]));
     }
 
-    /** What a line asks for. */
+    /** The handler of a command. */
     interface Task {
         void run(String[] words) throws Exception;
     }
@@ -49,7 +49,7 @@ final class JavaGroupProgram {
                 line = lines.readLine();
             }
         } catch (IOException closed) {
-            // Who gave the lines is gone.
+            // The parent process has closed the input.
         }
     }
 
@@ -117,7 +117,10 @@ final class JavaGroupProgram {
         }
     }
 
-    /** Says what is held whenever it changes; cooperative rebalances name only the difference. */
+    /**
+     * Prints the whole assignment on each change, because cooperative rebalances report only the
+     * difference.
+     */
     static final class Told implements ConsumerRebalanceListener {
 
         private final Set<Integer> held = new HashSet<>();

@@ -15,9 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/**
- * A consumer of kafka-clients on a thread of the test's own process, where many of them are cheap.
- */
+/** A kafka-clients consumer on a thread of the test process, where many consumers are cheap. */
 final class LocalMember implements AutoCloseable {
 
     private final KafkaConsumer<String, String> consumer;
@@ -25,7 +23,7 @@ final class LocalMember implements AutoCloseable {
     private final List<String> values = new CopyOnWriteArrayList<>();
     private final Set<TopicPartition> held = ConcurrentHashMap.newKeySet();
 
-    /** How many records it may still read; a slow member is given them one by one. */
+    /** The number of records that it may still read. A slow member gets permits one at a time. */
     private final Semaphore allowance = new Semaphore(0);
 
     private LocalMember(Map<String, Object> settings, String topic) {
@@ -40,7 +38,7 @@ final class LocalMember implements AutoCloseable {
         return member;
     }
 
-    /** One that reads only as much as it is allowed to. */
+    /** A member that reads only as many records as it is allowed. */
     static LocalMember slow(String servers, String protocol, String group, String topic) {
         Map<String, Object> settings =
                 new HashMap<>(JavaGroupProgram.memberSettings(servers, protocol, group));
@@ -83,7 +81,7 @@ final class LocalMember implements AutoCloseable {
         values.add(record.value());
     }
 
-    /** It was told to stop while it was slow. */
+    /** A slow member was stopped while it waited for a permit. */
     private static final class InterruptedTaking extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who gets what: in a group of any size, and in groups beside each other. */
+/** The distribution of records within a group of any size, and across several groups. */
 @Tag("system")
 class MembersTest {
 
@@ -77,7 +77,7 @@ class MembersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void eachGroupGetsEverythingAndASlowOneSlowsNobody(String protocol) throws Exception {
+    void eachGroupGetsEverythingAndASlowGroupDoesNotSlowOthers(String protocol) throws Exception {
         String topic = "groups-" + protocol;
         create(topic);
         LocalMember slow = LocalMember.slow(brokers, protocol, topic + "-slow", topic);
@@ -91,7 +91,7 @@ class MembersTest {
                     .untilAsserted(() ->
                             assertThat(quick.values()).containsExactlyInAnyOrderElementsOf(sent));
         }
-        // The others have read it all, and this one has not been let take one record.
+        // The other groups have read everything, and this one has not been allowed any record.
         assertThat(slow.values()).isEmpty();
 
         slow.allow(10);

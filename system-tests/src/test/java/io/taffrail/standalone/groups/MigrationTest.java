@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three consumers of kafka-clients are set to group.protocol=consumer one after the other, and back
- * again, while they read: nothing is lost, and what was committed never goes back.
+ * Three kafka-clients consumers switch to group.protocol=consumer one at a time, and back, while
+ * they read. No record is lost, and committed offsets never decrease.
  */
 @Tag("system")
 class MigrationTest {
@@ -37,8 +37,8 @@ class MigrationTest {
     private static final Duration WAIT = Duration.ofSeconds(90);
 
     /**
-     * What members had read since their last commit when the group changed its protocol may come
-     * again: a commit that is then under way is of a generation that is over.
+     * Records read since the last commit may be redelivered when the group changes its protocol,
+     * because a commit in flight belongs to a stale generation.
      */
     private static final int CONVERSIONS = 2;
 
@@ -87,7 +87,7 @@ class MigrationTest {
                 .isLessThan(CONVERSIONS * SENT_BETWEEN_COMMITS_MAX);
     }
 
-    /** The oldest one goes, and one of that protocol comes. */
+    /** Replaces the oldest member with one that uses the protocol. */
     private void replace(String protocol) {
         LocalMember oldest = members.removeFirst();
         members.add(LocalMember.join(brokers, protocol, NAME, NAME));

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The programs with which a newcomer's text about Kafka ends, as they stand there: a consumer of
- * the group example-consumer, and then a producer of three orders, both at localhost:9092. The text
- * has them in Go as well, against a kafka-go that Debian does not have: see {@link GroupClient}.
+ * Typical introductory Kafka programs, unmodified: a consumer in the group example-consumer, and
+ * then a producer of three orders, both at localhost:9092. The Go versions need a later kafka-go
+ * than Debian has; see {@link GroupClient}.
  */
 @Tag("system")
 class OrdersOfTheTextTest {
@@ -112,7 +112,7 @@ class OrdersOfTheTextTest {
         }
     }
 
-    /** The next program finds a node as new as this one did. */
+    /** Resets the node for the next program. */
     private static void forget(Admin admin) throws Exception {
         var everybody = new RemoveMembersFromConsumerGroupOptions();
         admin.removeMembersFromConsumerGroup(GROUP, everybody).all().get();
@@ -127,7 +127,7 @@ class OrdersOfTheTextTest {
                 "customer-3", "{\"orderId\":3,\"amount\":30}");
     }
 
-    /** Values by key, without the blanks that Python's JSON has; no key may come twice. */
+    /** Values by key, without the spaces in Python's JSON. No key may occur twice. */
     private static Map<String, String> received(Path printed) throws IOException {
         return RECEIVED.matcher(Files.readString(printed))
                 .results()

@@ -10,7 +10,10 @@ import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListener;
 
-/** spring-kafka's template and listener container in a group, driven by lines: see GroupClient. */
+/**
+ * spring-kafka's template and listener container in a group, controlled by input lines; see
+ * GroupClient.
+ */
 final class SpringGroupProgram {
 
     private SpringGroupProgram() {}

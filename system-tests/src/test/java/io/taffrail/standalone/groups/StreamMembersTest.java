@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Sockets and event streams beside Kafka's own clients, on a real coordinator. */
+/** WebSockets and event streams alongside Kafka's own clients, on a real coordinator. */
 @Tag("system")
 @Tag("smoke")
 class StreamMembersTest {
@@ -167,7 +167,7 @@ class StreamMembersTest {
     }
 
     @Test
-    void anEventStreamThatReturnsGetsWhatWasCommittedForItsOldConnection() throws Exception {
+    void aReconnectingEventStreamGetsWhatWasCommittedForItsOldConnection() throws Exception {
         create("returned", 1, 9);
         String path = "/topics/returned/sse?group=returned&from=committed";
         String id = firstLine(path.replace("committed", "earliest"), "id: ").substring(4);
@@ -231,7 +231,7 @@ class StreamMembersTest {
                 BodyHandlers.ofString());
     }
 
-    /** Of an event stream, which is then closed. */
+    /** Reads it from an event stream, which is then closed. */
     private static String firstLine(String path, String prefix) throws Exception {
         try (var socket = new Socket("127.0.0.1", node.httpPort())) {
             socket.setSoTimeout((int) SOON.toMillis());

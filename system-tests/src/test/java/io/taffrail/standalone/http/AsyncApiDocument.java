@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Matches frames with the served document. A field that it does not declare is a mismatch. */
+/** Matches frames against the served document. An undeclared field is a mismatch. */
 final class AsyncApiDocument {
     private final JsonNode root;
     private final JsonNode definitions;
@@ -59,8 +59,7 @@ final class AsyncApiDocument {
 
     /**
      * The schemas that describe the frame, named as in {@link #frames}.
-     *
-     * @param action of the gateway: send or receive
+     * @param action the gateway's action: send or receive
      */
     List<String> matches(String address, String action, JsonNode frame) throws InvalidSchema {
         String type = frame.path("type").asString("");

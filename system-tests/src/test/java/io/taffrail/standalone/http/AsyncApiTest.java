@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Provokes every frame of the AsyncAPI document on a real node. In JSON, ' stands for ". */
+/** Triggers every frame of the AsyncAPI document on a real node. In JSON, ' stands for ". */
 @Tag("system")
 class AsyncApiTest {
     private static final String V3 = "/v3/clusters/local";

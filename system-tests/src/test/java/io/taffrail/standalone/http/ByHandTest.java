@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the README says to type, typed. */
+/** Runs the commands of the README. */
 @Tag("system")
 class ByHandTest {
 
@@ -27,7 +27,7 @@ class ByHandTest {
     }
 
     @Test
-    void oneRecordIsPostedAndAnsweredWithItsPartitionAndOffset() {
+    void postingARecordReturnsItsPartitionAndOffset() {
         assertThat(
                         curl(
                                 "-i -d '{\"orderId\":1}' -H 'Kafka-Key: customer-1' URL/topics/hand-one/records"))
@@ -60,7 +60,7 @@ class ByHandTest {
     }
 
     @Test
-    void aWebSocketReceivesEveryRecordWithNothingToSend() throws Exception {
+    void aWebSocketReceivesEveryRecordWithoutSendingAnything() throws Exception {
         for (int i = 0; i < 5; i++) {
             curl("-d 'early-" + i + "' URL/topics/hand-three/records");
         }
@@ -98,7 +98,7 @@ class ByHandTest {
     }
 
     @Test
-    void whatHttpWritesKafkaReadsAndTheOtherWayRound() {
+    void kafkaReadsWhatHttpWritesAndViceVersa() {
         curl(
                 "-d 'from http' -H 'Kafka-Key: k' -H 'Kafka-Header-a: b' URL/topics/hand-four/records");
         String brokers = Node.shared().bootstrapServers();
@@ -122,7 +122,7 @@ class ByHandTest {
     }
 
     @Test
-    void aTopicThatIsNotThereIsToldInProblemJson() {
+    void aMissingTopicIsReportedAsProblemJson() {
         assertThat(curl("-i 'URL/topics/never-made/records?from=earliest'"))
                 .contains("404")
                 .contains("application/problem+json")
@@ -131,7 +131,7 @@ class ByHandTest {
     }
 
     @Test
-    void healthMetricsAndTheDescriptionOfTheApiAreThere() {
+    void healthMetricsAndTheApiDescriptionAreServed() {
         assertThat(curl("URL/actuator/health/readiness")).contains("\"status\":\"UP\"");
         assertThat(curl("URL/actuator/prometheus"))
                 .contains("kafka_server_brokertopicmetrics_messagesin_total")

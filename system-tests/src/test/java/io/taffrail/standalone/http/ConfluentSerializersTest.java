@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Confluent's JavaScript package is large, so it is installed apart from the other clients. */
+/**
+ * Confluent's JavaScript package is large, so it is installed separately from the other clients.
+ */
 @Tag("system")
 @Tag("swarm")
 class ConfluentSerializersTest {

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A command of a page, as it stands there, and what stands below it. */
+/** A command on a page of the manual, and the output shown below it. */
 public record ConsoleStep(String command, String output) {
 
-    /** The commands of all {@code console} blocks of a page, in their order. */
+    /** The commands of all {@code console} blocks of a page, in order. */
     public static List<ConsoleStep> of(String page) {
         List<ConsoleStep> steps = new ArrayList<>();
         var blocks = Pattern.compile("```console\n(.*?)```", Pattern.DOTALL).matcher(page);
@@ -32,12 +32,14 @@ public record ConsoleStep(String command, String output) {
         return steps;
     }
 
-    /** What was printed must have this; a stream may show more before and behind it. */
+    /** The actual output must contain this. A stream may print more before and after it. */
     public static Pattern pattern(String output) {
         return Pattern.compile(".*" + part(output).pattern() + ".*", Pattern.DOTALL);
     }
 
-    /** The text itself, where times and topic ids differ and … may be anything. */
+    /**
+     * Matches the text exactly, except that times and topic ids may differ, and … matches anything.
+     */
     static Pattern part(String output) {
         String exact =
                 Pattern.quote(output)

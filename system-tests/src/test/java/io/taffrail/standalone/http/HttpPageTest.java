@@ -24,19 +24,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class HttpPageTest {
 
-    /** A stream goes on until somebody ends it. */
+    /** A stream runs until it is stopped. */
     private static final int STREAM_S = 5;
 
     private static final Duration WAIT = Duration.ofSeconds(60);
 
-    /** The smallest picture: one pixel. */
+    /** A one-pixel image. */
     private static final String PICTURE =
             "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
 
     @TempDir private Path directory;
 
     @Test
-    void everyCommandPrintsWhatThePageSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         Files.write(directory.resolve("pic.png"), Base64.getDecoder().decode(PICTURE));
         try (Standalone node = Standalone.start(Node.options(directory.resolve("data")))) {
             String address = address(node);
@@ -67,7 +67,7 @@ class HttpPageTest {
         return node.httpUrl().replace("http://127.0.0.1", "localhost");
     }
 
-    /** Types what stands behind {@code >} once all before it has been printed. */
+    /** Types the text after {@code >} once all preceding output has been printed. */
     private static void converse(String command, String lines) {
         try (Terminal terminal = Terminal.run(command)) {
             terminal.prints("Connected");
@@ -82,7 +82,9 @@ class HttpPageTest {
         }
     }
 
-    /** The log has two lines, and a third when they were sent: curl then shows their reports. */
+    /**
+     * The log has two lines, and gets a third once they are sent. Then curl shows their reports.
+     */
     private void follow(String command, String lines, String address) throws IOException {
         Path log = directory.resolve("app.log");
         Files.writeString(log, "started\nready\n");
@@ -96,7 +98,8 @@ class HttpPageTest {
     }
 
     private String line(String command) {
-        // Curl's progress goes to the terminal and not into a pipe; what never ends is ended.
+        // Hides curl's progress meter, which is meant for a terminal, and limits the duration of
+        // endless streams.
         String quiet = command.replaceAll("curl (?!-s)", "curl -s ");
         boolean isEndless = quiet.contains("curl -s -N");
         String typed = "cd " + directory + "; " + quiet;
@@ -106,8 +109,8 @@ class HttpPageTest {
     }
 
     /**
-     * A transaction that waits too long for the coordinator is run again, at other offsets than the
-     * page shows.
+     * A transaction that waits too long for the coordinator is retried, and gets other offsets than
+     * the page shows.
      */
     private static void awaitGroupCoordinator(Standalone node) throws Exception {
         try (var admin =

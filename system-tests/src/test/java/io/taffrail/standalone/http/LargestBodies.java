@@ -8,7 +8,10 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Generates request bodies from an OpenAPI document: one for each list or map, which it fills. */
+/**
+ * Generates request bodies from an OpenAPI document: one for each list or map, with that container
+ * filled.
+ */
 record LargestBodies(JsonNode api) {
 
     /** Just below the limits of a node with the default heap. */

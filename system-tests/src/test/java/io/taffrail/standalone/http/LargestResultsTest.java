@@ -51,7 +51,7 @@ class LargestResultsTest {
     private static final int AT_ONCE = 4;
     private static final int TOPICS = 10_000;
 
-    /** A client leaves a response after this. */
+    /** A client abandons a response after this many bytes. */
     private static final int READ_BYTES_MAX = 40 << 20;
 
     private static final String JSON = "application/json";
@@ -205,7 +205,7 @@ class LargestResultsTest {
 
     @Test
     @Tag("swarm")
-    void noRouteEndsTheNode() throws Exception {
+    void noRouteCrashesTheNode() throws Exception {
         String topics =
                 LargestBodies.expand(
                         "{\"topics\":[«{\"name\":\"t§\"}»,{\"name\":\"wide\",\"partitions\":10000}]}",

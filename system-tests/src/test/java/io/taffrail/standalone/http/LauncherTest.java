@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher as it is typed: everything in one process, and the three services by themselves. */
+/** Runs the launcher as a user does: all services in one process, and each service separately. */
 @Tag("system")
 class LauncherTest {
 
@@ -39,7 +39,7 @@ class LauncherTest {
     }
 
     @Test
-    void upSaysWhereItListensAndKeepsItsRecordsThroughCtrlC() throws Exception {
+    void upPrintsItsAddressesAndKeepsItsRecordsAfterCtrlC() throws Exception {
         int http = FreePorts.next();
         int kafka = FreePorts.next();
         String data = directory.resolve("data").toString();
@@ -80,7 +80,7 @@ class LauncherTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamed() throws Exception {
+    void aPortInUseIsReported() throws Exception {
         try (var taken = new ServerSocket(0)) {
             assertThat(
                             refused(
@@ -94,7 +94,7 @@ class LauncherTest {
         }
     }
 
-    /** The reason of a start that must fail. */
+    /** The error message of a start that must fail. */
     private static String refused(String... options) {
         Program failed =
                 Program.run(

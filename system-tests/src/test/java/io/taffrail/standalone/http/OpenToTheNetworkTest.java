@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that lets other machines in, and asks nobody for a password. */
+/** A node that accepts remote connections without authentication. */
 @Tag("system")
 class OpenToTheNetworkTest {
 
     @TempDir Path directory;
 
     @Test
-    void itSaysSoForEachListenerWhenItStartsAndOnTheDashboard() throws Exception {
+    void itWarnsForEachListenerAtStartupAndOnTheDashboard() throws Exception {
         try (var node = new NodeProcess(directory)) {
             node.options().addAll(List.of("--host", "0.0.0.0"));
             node.start();

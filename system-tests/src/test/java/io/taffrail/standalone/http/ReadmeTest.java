@@ -11,13 +11,15 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every command of the README, in its order, with the output that stands below it. */
+/** Runs every command of the README in order, and checks the output shown below it. */
 @Tag("system")
 class ReadmeTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /** Commands that other tests run: they do not end, or need a program that Debian lacks. */
+    /**
+     * Commands that other tests run, because they do not exit or need a program that Debian lacks.
+     */
     private static final List<String> RUN_ELSEWHERE =
             List.of(
                     "./taffrail up",
@@ -29,7 +31,7 @@ class ReadmeTest {
                     "helm");
 
     @Test
-    void everyCommandPrintsWhatTheReadmeSays() throws IOException {
+    void everyCommandPrintsTheDocumentedOutput() throws IOException {
         int run = 0;
         for (ConsoleStep step : ConsoleStep.of(Files.readString(ROOT.resolve("README.md")))) {
             if (RUN_ELSEWHERE.stream().anyMatch(step.command()::startsWith)) {

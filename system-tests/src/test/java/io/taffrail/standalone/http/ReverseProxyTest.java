@@ -114,7 +114,7 @@ class ReverseProxyTest {
     }
 
     @Test
-    void aRequestAboveTheHeaderLimitIsToldTheLimit() throws Exception {
+    void aRequestAboveTheHeaderLimitGetsAnErrorWithTheLimit() throws Exception {
         String padding = "x".repeat(45_000);
         for (var response :
                 List.of(

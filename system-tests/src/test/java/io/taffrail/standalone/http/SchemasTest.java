@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page on schemas as it is typed, and a serializer that others have written. */
+/** Runs the commands of the schemas guide, and a third-party serializer. */
 @Tag("system")
 class SchemasTest {
 
@@ -59,7 +59,7 @@ class SchemasTest {
     }
 
     @Test
-    void everyCommandPrintsWhatThePageSays() throws Exception {
+    void everyCommandPrintsTheDocumentedOutput() throws Exception {
         List<ConsoleStep> steps = Manual.SCHEMAS.steps();
         var softly = new SoftAssertions();
         assertThat(steps).hasSizeGreaterThan(12);
@@ -103,7 +103,7 @@ class SchemasTest {
     }
 
     @Test
-    void aSerializerReadsWhatTheDoorsWriteAndTheyReadWhatItWrites() throws Exception {
+    void aSerializerAndTheApisReadEachOthersRecords() throws Exception {
         NodePackages.install();
         for (int i = 0; i < TOPICS.size(); i++) {
             String topic = TOPICS.get(i);

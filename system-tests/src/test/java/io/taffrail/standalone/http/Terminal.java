@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A program in a terminal of its own, to which lines are typed while it prints others. */
+/** An interactive program in its own terminal. */
 final class Terminal implements AutoCloseable {
 
     private static final Duration WAIT = Duration.ofSeconds(60);
 
-    /** What moves the cursor and colours the text. */
+    /** Escape sequences for cursor movement and colours. */
     private static final String CONTROL = "\u001b\\[[\\d;?]*[A-Za-z]|[\r\u0007]";
 
     private final Process process;
@@ -45,7 +45,7 @@ final class Terminal implements AutoCloseable {
         }
     }
 
-    /** Waits until it has printed such a line, behind those that it was asked for before. */
+    /** Waits until it has printed a matching line after the previously matched lines. */
     void prints(String line) {
         Pattern part = ConsoleStep.part(line);
         await(line)
@@ -87,7 +87,7 @@ final class Terminal implements AutoCloseable {
                 count = output.read(part);
             }
         } catch (IOException closed) {
-            // What was printed before counts.
+            // Keep the output read so far.
         }
         hasEnded = true;
     }

@@ -51,7 +51,7 @@ final class TopicReaders {
         this.url = url;
     }
 
-    /** How many requests were rejected with 429 or 503, and repeated. */
+    /** The number of requests that were rejected with 429 or 503, and retried. */
     long retries() {
         return retries.sum();
     }
@@ -161,7 +161,7 @@ final class TopicReaders {
                 return response.body();
             }
             retries.increment();
-            // As Retry-After says.
+            // As Retry-After specifies.
             TimeUnit.SECONDS.sleep(1);
         }
     }

@@ -70,7 +70,7 @@ class DocumentationLinksTest {
     }
 
     @Test
-    void everyPageThatAFileNamesExists() throws IOException {
+    void everyReferencedPageExists() throws IOException {
         List<String> missing = new ArrayList<>();
         for (Path file : FILES) {
             PAGE_PATH

@@ -605,7 +605,7 @@ class AlertConditionsTest {
         return JsonMapper.shared().readTree(response.body());
     }
 
-    /** Sends in the background, because the gateway may not read it. */
+    /** Sends in the background, because the gateway may not read the request. */
     private static Socket request(String text) throws IOException {
         var socket = new Socket("127.0.0.1", URI.create(cluster.httpUrl(1)).getPort());
         Thread.startVirtualThread(() -> {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What lies in observability/, as tests read it. */
+/** Reads the files in observability/ for tests. */
 final class Observability {
 
     static final Path DIRECTORY =
@@ -23,8 +23,7 @@ final class Observability {
 
     /**
      * One query of a panel.
-     *
-     * @param expression as Prometheus takes it, with everything chosen that can be chosen
+     * @param expression the Prometheus expression, with every variable set to select everything
      */
     record Query(String panel, String expression) {}
 
@@ -57,7 +56,7 @@ final class Observability {
         return expression.replace("$__rate_interval", "30s").replaceAll("\"\\$[a-z]+\"", "\".*\"");
     }
 
-    /** An alert's expression without what it compares with, which a healthy cluster lacks. */
+    /** An alert's expression without its threshold, which a healthy cluster does not reach. */
     static String measured(String alert) {
         return alert.replaceAll("\\s*[<>]=?\\s*[0-9.]+(e\\+[0-9]+)?", "");
     }

@@ -25,16 +25,15 @@ final class PrometheusProcess implements AutoCloseable {
     private final Process process;
 
     /**
-     * With the shipped rules, and a scrape every second.
-     *
-     * @param clusters the targets of each, as host:port, by the name that it is told apart by
+     * Uses the shipped rules, and scrapes every second.
+     * @param clusters the targets of each cluster, as host:port, by cluster name
      */
     PrometheusProcess(Path directory, Map<String, List<String>> clusters) throws IOException {
         this(directory, clusters, Observability.RULES, 1);
     }
 
     /**
-     * @param intervalS between scrapes, which is also their timeout
+     * @param intervalS the scrape interval, which is also the scrape timeout
      */
     PrometheusProcess(Path directory, Map<String, List<String>> clusters, Path rules, int intervalS)
             throws IOException {
@@ -69,7 +68,7 @@ final class PrometheusProcess implements AutoCloseable {
                 .contains("honor_labels: true");
     }
 
-    /** With the target labels of Compose and the chart that some metrics also have. */
+    /** Adds the target labels of Compose and the chart, which some metrics also have. */
     private static String configs(Map<String, List<String>> clusters) {
         return clusters.entrySet().stream()
                 .map(cluster ->
@@ -79,7 +78,7 @@ final class PrometheusProcess implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The series that a query gives now; none while Prometheus is starting. */
+    /** The current result of a query; empty while Prometheus is starting. */
     JsonNode query(String expression) {
         return get("query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8))
                 .at("/data/result");
@@ -94,7 +93,7 @@ final class PrometheusProcess implements AutoCloseable {
                 .toList();
     }
 
-    /** The targets that answer. */
+    /** The number of targets that are up. */
     long up() {
         return query("up == 1").size();
     }

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Alerts and dashboards by themselves, before anything runs that they could ask. */
+/** Checks the alerts and dashboards without a running cluster. */
 @Tag("system")
 class RulesTest {
 
     @Test
-    void promtoolTakesTheConfigurationAndTheRules() {
+    void promtoolAcceptsTheConfigurationAndTheRules() {
         Program checked = inPrometheus("promtool check config --lint-fatal prometheus.yml");
         assertThat(checked.exitCode()).as(checked.output()).isZero();
         // Its certificate and password are in a container's volume.
@@ -40,7 +40,7 @@ class RulesTest {
     }
 
     @Test
-    void aDashboardKeepsItsAddressAndAsksTheDataSourceThatIsChosen() {
+    void aDashboardKeepsItsAddressAndQueriesTheSelectedDataSource() {
         Set<String> uids = new HashSet<>();
         for (JsonNode dashboard : Observability.dashboards()) {
             String title = dashboard.get("title").asString();

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A real Prometheus asks a node that is everything, and a controller, two brokers and a gateway
- * that are alone, while records and a group's offsets go through both.
+ * A real Prometheus scrapes a standalone node, and a cluster of a separate controller, two brokers
+ * and a gateway, while both handle records and offset commits.
  */
 @Tag("system")
 class ScrapesTest {
@@ -45,7 +45,7 @@ class ScrapesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String ONE_COPY = "[offsets.topic.replication.factor]=1";
 
-    /** Names that kafka_exporter has given, and that its users' dashboards read. */
+    /** Names defined by kafka_exporter, which its users' dashboards query. */
     private static final Pattern ALLOWED =
             Pattern.compile("kafka_consumergroup_(lag|current_offset)_sum .*_sum\" suffix.*");
 
@@ -79,7 +79,7 @@ class ScrapesTest {
         useQueue(services.bootstrapServers());
         use(Node.shared().bootstrapServers(), 1);
         Program.shell("curl -s -d x http://" + gateway() + "/topics/measured/records");
-        // Some of the JVM's numbers begin with its first collection.
+        // Some JVM metrics appear only after the first garbage collection.
         System.gc();
         prometheus =
                 new PrometheusProcess(
@@ -101,7 +101,7 @@ class ScrapesTest {
         return addresses.get(3);
     }
 
-    /** Records go in and out, and a group commits some of them. */
+    /** Produces and consumes records, and commits some of them for a group. */
     private static void use(String brokers, int replicas) throws Exception {
         try (var admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
             admin.createTopics(List.of(new NewTopic("measured", 2, (short) replicas))).all().get();
@@ -149,7 +149,7 @@ class ScrapesTest {
     }
 
     @Test
-    void thePrometheusLinterTakesEveryScrape() throws IOException {
+    void thePrometheusLinterAcceptsEveryScrape() throws IOException {
         for (String address : addresses) {
             Path scraped = directory.resolve("scraped.txt");
             Files.writeString(scraped, scrape(address));
@@ -162,7 +162,7 @@ class ScrapesTest {
     }
 
     @Test
-    void everyQueryOfEveryDashboardHasAnAnswer() {
+    void everyQueryOfEveryDashboardHasAResult() {
         Set<String> silent = new TreeSet<>();
         await().atMost(PATIENCE)
                 .untilAsserted(() -> {
@@ -177,7 +177,7 @@ class ScrapesTest {
     }
 
     @Test
-    void everyAlertIsLoadedAndWhatItMeasuresIsThere() {
+    void everyAlertIsLoadedAndItsMetricsExist() {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> {
                     List<JsonNode> alerts = prometheus.alerts();
@@ -193,7 +193,7 @@ class ScrapesTest {
     }
 
     @Test
-    void aClusterThatIsWellAlarmsNobody() {
+    void aHealthyClusterFiresNoAlert() {
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(prometheus.query("sum(taffrail_controller_is_leader)"))
@@ -204,7 +204,7 @@ class ScrapesTest {
     }
 
     @Test
-    void aBrokerOfMorePartitionsThanItsBoundSpeaksOfTopics() {
+    void aBrokerAboveItsPartitionLimitReportsMetricsPerTopic() {
         assertThat(scrape(addresses.get(1)))
                 .contains("taffrail_log_size_bytes{partition=\"0\",topic=\"measured\"}")
                 .contains("kafka_log_log_size{partition=\"0\",topic=\"measured\"}");
@@ -236,7 +236,7 @@ class ScrapesTest {
     }
 
     @Test
-    void sumsOverTheNodesComeOutAsInKafka() {
+    void sumsAcrossNodesMatchKafkas() {
         String prefix = "kafka_server_brokertopicmetrics_";
         await().atMost(PATIENCE)
                 .untilAsserted(() -> {
@@ -260,7 +260,7 @@ class ScrapesTest {
     }
 
     @Test
-    void thePageNamesWhatIsExportedAndNothingElse() throws IOException {
+    void thePageListsExactlyTheExportedMetrics() throws IOException {
         String page = Files.readString(Path.of("..", "docs", "reference", "metrics.md"));
         Set<String> named =
                 ROW.matcher(page).results().map(row -> row.group(1)).collect(Collectors.toSet());
@@ -272,7 +272,7 @@ class ScrapesTest {
                                 .results()
                                 .map(type -> type.group(1))
                                 .filter(name -> name.matches("(taffrail|kafka)_.*"))
-                                // Micrometer has the largest of late beside each timer.
+                                // Micrometer adds the recent maximum to each timer.
                                 .filter(name -> !name.endsWith("_seconds_max"))
                                 .forEach(exported::add);
                     }

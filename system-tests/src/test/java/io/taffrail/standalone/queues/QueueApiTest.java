@@ -347,7 +347,7 @@ class QueueApiTest {
     }
 
     @Test
-    void aWorkerNeedsBothPermissionsAndKeepsToItsQuota() {
+    void aWorkerNeedsBothPermissionsAndStaysWithinItsQuota() {
         String queue = topic("guarded", "'" + "x".repeat(50_000) + "'", "1");
         call(201, "PUT /topics/guarded/queues/secret", "");
         call(204, "PUT " + V3 + "/users/worker", "{'password':'" + SecuredNode.PASSWORD + "'}");
@@ -461,7 +461,7 @@ class QueueApiTest {
         call(404, "GET " + queue, "");
     }
 
-    /** Below the level of worker sessions, the gateway tracks the locks. */
+    /** Below the feature level of worker sessions, the gateway tracks the locks. */
     @ParameterizedTest
     @ValueSource(shorts = {RulesLevels.QUEUES, RulesLevels.WORKER_SESSIONS})
     void aSocketKeepsItsRecordAfterAnInvalidSettlementAndSurvivesDroppedLocks(short level)
@@ -589,7 +589,7 @@ class QueueApiTest {
             socket.sendText(frame.replace('\'', '"'), true).join();
         }
 
-        /** Takes the oldest frame of that type. */
+        /** Removes and returns the oldest frame of that type. */
         JsonNode next(String type) {
             JsonNode frame =
                     await()

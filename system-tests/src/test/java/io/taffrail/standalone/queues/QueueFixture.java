@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A topic and a share group of the same name, through Kafka's clients. */
+/** A topic and a share group of the same name, accessed through Kafka's clients. */
 final class QueueFixture implements AutoCloseable {
 
     final String name;

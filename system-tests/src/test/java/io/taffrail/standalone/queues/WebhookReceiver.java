@@ -34,7 +34,7 @@ public final class WebhookReceiver implements AutoCloseable {
             return json().get("value").asString();
         }
 
-        /** As the Standard Webhooks library judges it. */
+        /** Verified with the Standard Webhooks library. */
         public boolean isSignedWith(String secret) {
             try {
                 new Webhook(secret).verify(body, HttpHeaders.of(headers, (_, _) -> true));
@@ -89,7 +89,7 @@ public final class WebhookReceiver implements AutoCloseable {
         };
     }
 
-    /** Changes how the path responds, which is 204 at first. */
+    /** Changes how the path responds. The default is 204. */
     public void on(String name, Behaviour behaviour) {
         behaviours.put(name, behaviour);
     }

@@ -10,7 +10,7 @@ import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Principal;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.DeadLetter;
 import io.taffrail.protocol.wire.QueueCommand.Action;
 import io.taffrail.protocol.wire.QueueCounts;
@@ -92,7 +92,7 @@ class WorkQueueTest {
                             settle(of("receipts", "other"), jobs.get(1), Action.ACCEPT, BY_SETTING)
                                     .error()
                                     .reason())
-                    .isEqualTo(Rejection.INVALID_REQUEST);
+                    .isEqualTo(ErrorCode.INVALID_REQUEST);
             settle(queue, jobs.get(1), Action.RELEASE, 60_000);
             assertThat(counts(queue))
                     .extracting(QueueCounts::ready, QueueCounts::delayed, QueueCounts::accepted)
@@ -102,7 +102,7 @@ class WorkQueueTest {
             Job again = receive(queue, 5, BY_SETTING, 10_000).getFirst();
             assertThat(again.deliveryCount()).isEqualTo(2);
             assertThat(settle(queue, expiring, Action.ACCEPT, BY_SETTING).error().reason())
-                    .isEqualTo(Rejection.INVALID_RECORD_STATE);
+                    .isEqualTo(ErrorCode.INVALID_RECORD_STATE);
             settle(queue, again, Action.RETURN, 0);
 
             fixture.set("share.paused=true");
@@ -126,7 +126,7 @@ class WorkQueueTest {
                     .containsExactly(1L, 1L);
             value(queue.delete());
             assertThat(value(queue.counts()).getFirst().error().reason())
-                    .isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+                    .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         }
     }
 

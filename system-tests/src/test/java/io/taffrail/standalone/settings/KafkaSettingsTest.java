@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class KafkaSettingsTest {
 
-    /** Who brings a file of Kafka must not read that one of its lines has an unknown name. */
+    /** No setting in a Kafka configuration file may be reported as unknown. */
     @Test
     void everySettingOfKafkasBrokersIsKnownOrHasARemedy() {
         assertThat(AbstractKafkaConfig.CONFIG_DEF.names())

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The settings with Kafka's names, as tables of Markdown. */
+/** Generates the Markdown tables of the settings that have Kafka's names. */
 final class KafkaTables {
 
     private static final String NOTHING =
@@ -34,7 +34,7 @@ final class KafkaTables {
 
     private KafkaTables() {}
 
-    /** Each with the broker's names, which give all topics their default. */
+    /** The topic settings, each with the broker settings that provide its default. */
     static String topics() {
         var rows = new StringBuilder();
         rows.append(
@@ -54,7 +54,7 @@ final class KafkaTables {
         return rows.toString();
     }
 
-    /** All that is no default of topics, and not for coordinators alone. */
+    /** The broker settings that are neither topic defaults nor specific to coordinators. */
     static String brokers() {
         Set<String> elsewhere = new HashSet<>();
         CoordinatorConfigs.all().forEach(key -> elsewhere.add(key.name()));
@@ -78,7 +78,7 @@ final class KafkaTables {
         return table(TransactionConfigs.all());
     }
 
-    /** All are read at the start. */
+    /** All of them are read at startup. */
     static String listeners() {
         return table(ListenerConfigs.all().keys()).replace(AT_START, "");
     }
@@ -102,7 +102,7 @@ final class KafkaTables {
                         .collect(Collectors.joining());
     }
 
-    /** What is taken from Kafka's files and tools without an effect. */
+    /** The settings that are accepted from Kafka's files and tools, but have no effect. */
     static String notNeeded() {
         var names = new LinkedHashMap<String, List<String>>();
         for (ConfigKey key : BrokerConfigs.all().keys()) {
@@ -116,7 +116,7 @@ final class KafkaTables {
         return reasons("Reason", names);
     }
 
-    /** What Taffrail does not have, or sets otherwise. */
+    /** The settings that Taffrail does not support, or configures differently. */
     static String missing() {
         var names = new LinkedHashMap<String, List<String>>();
         SettingsReview.absent()

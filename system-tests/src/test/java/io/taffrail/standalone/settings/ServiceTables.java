@@ -13,8 +13,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties of a service as a table of Markdown. Names and defaults are those of the record,
- * and what they mean stands in its comment, which only the source has.
+ * Generates the Markdown table of a service's properties. Names and defaults come from the record,
+ * and descriptions from its comment in the source file.
  */
 final class ServiceTables {
 
@@ -24,7 +24,7 @@ final class ServiceTables {
     private ServiceTables() {}
 
     /**
-     * @param module where its source is, from the root of the tree
+     * @param module the module with its source, relative to the repository root
      */
     static String of(Class<?> properties, String module) throws IOException {
         String name = properties.getName().replace('.', '/') + ".java";
@@ -57,7 +57,7 @@ final class ServiceTables {
         return name.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /** The annotation is on the parameter of the constructor. */
+    /** The annotation is on the constructor parameter. */
     private static String defaultOf(Class<?> properties, RecordComponent component) {
         for (var parameter : properties.getDeclaredConstructors()[0].getParameters()) {
             DefaultValue value = parameter.getAnnotation(DefaultValue.class);
@@ -69,7 +69,7 @@ final class ServiceTables {
         return "none";
     }
 
-    /** What the comment above the record says of each component. */
+    /** The description of each component in the record's comment. */
     private static Map<String, String> meanings(String source, String record) {
         int end = source.lastIndexOf("*/", source.indexOf("record " + record + "("));
         String comment =

@@ -16,13 +16,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/settings.md has each setting as the code has it. */
+/** Checks that docs/reference/settings.md matches the settings in the code. */
 class SettingsPageTest {
 
     private static final Path PAGE = Path.of("../docs/reference/settings.md");
 
     @Test
-    void itsTablesAreThoseOfTheCode() throws IOException {
+    void itsTablesMatchTheCode() throws IOException {
         Manual.assertTables("reference/settings.md", tables());
     }
 

@@ -33,7 +33,7 @@ class SynonymsTest {
     private String gateway;
 
     @Test
-    void retentionInHoursCountsForTheNameInMilliseconds(@TempDir Path directory) throws Exception {
+    void retentionInHoursAppliesToTheNameInMilliseconds(@TempDir Path directory) throws Exception {
         try (var services =
                         new ServicesInProcess(directory)
                                 .broker("--taffrail.broker.kafka[log.retention.hours]=2160")

@@ -18,8 +18,8 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.ByteUtils;
 
 /**
- * A request that is written from its API's schema. Fields are set by name, at any depth. Unless it
- * is set, a nullable field is null, a list has one element, a flag is true and a number is 0.
+ * A request that is generated from its API's schema. Fields are set by name, at any depth. By
+ * default, a nullable field is null, a list has one element, a flag is true and a number is 0.
  */
 final class GeneratedRequest {
 
@@ -34,7 +34,8 @@ final class GeneratedRequest {
     }
 
     /**
-     * @param value for a list its length; an {@link IntFunction} gets the index in the long list
+     * @param value for a list, its length; an {@link IntFunction} receives the index in the long
+     * list
      */
     GeneratedRequest with(String field, Object value) {
         values.put(field, value);
@@ -64,7 +65,7 @@ final class GeneratedRequest {
         return with(field, (IntFunction<Object>) i -> i % modulus);
     }
 
-    /** Instead of the highest one. */
+    /** Uses this version instead of the highest. */
     GeneratedRequest version(int wanted) {
         version = wanted;
         return this;
@@ -85,8 +86,8 @@ final class GeneratedRequest {
     }
 
     /**
-     * @param defaults for the fields that this request does not set
-     * @param elements of all its lists together
+     * @param defaults values for the fields that this request does not set
+     * @param elements the total number of elements in all its lists
      */
     byte[] frame(short highestVersion, Map<String, Object> defaults, int elements) {
         short used = version < 0 ? highestVersion : (short) version;

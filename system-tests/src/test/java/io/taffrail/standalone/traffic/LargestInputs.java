@@ -13,8 +13,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
- * For each Kafka API, the requests with the largest responses. They list large resources again and
- * again, or as many resources as possible. A request can rely on the state that earlier ones leave.
+ * For each Kafka API, the requests with the largest responses. They list large resources
+ * repeatedly, or as many resources as possible. A request can rely on the state that earlier ones
+ * leave.
  */
 final class LargestInputs {
 

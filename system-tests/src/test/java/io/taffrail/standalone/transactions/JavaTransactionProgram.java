@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** kafka-clients with transactions, driven by lines: see TransactionalClient. */
+/** kafka-clients with transactions, controlled by input lines; see TransactionalClient. */
 final class JavaTransactionProgram {
 
     private final String servers;

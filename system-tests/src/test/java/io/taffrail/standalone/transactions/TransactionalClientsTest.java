@@ -73,7 +73,7 @@ class TransactionalClientsTest {
         }
     }
 
-    /** What a reader of committed records sees, up to the last stable offset. */
+    /** The records that a {@code read_committed} consumer sees, up to the last stable offset. */
     private static List<String> committed(String servers, String topic) {
         var settings =
                 Map.<String, Object>of(

@@ -28,7 +28,7 @@ class ClientTypesTest {
                     "WorkQueueResults");
 
     @Test
-    void theTypesOfTheClientAreThoseOfTheServedDocuments() throws IOException {
+    void theClientTypesMatchTheServedDocuments() throws IOException {
         String expected =
                 "// Generated from /openapi.json and /asyncapi.json by ClientTypesTest. Do not edit.\n\n"
                         + new TypeScriptTypes()

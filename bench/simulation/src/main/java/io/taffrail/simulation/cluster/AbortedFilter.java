@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 
-/** Passes over batches as Kafka's consumers of committed records do, for one answer of a leader. */
+/**
+ * Skips aborted and control batches in one fetch response, as a {@code read_committed} consumer
+ * does.
+ */
 public final class AbortedFilter {
 
     private final PriorityQueue<AbortedTransaction> coming =
@@ -22,7 +25,7 @@ public final class AbortedFilter {
         coming.addAll(aborted);
     }
 
-    /** Whether the application sees the next batch, which lies there. */
+    /** Whether the application sees the next batch, which starts at the given position. */
     public boolean shows(ByteBuffer batches, int at) {
         header.wrap(batches, at);
         while (!coming.isEmpty() && coming.element().firstOffset() <= header.lastOffset()) {

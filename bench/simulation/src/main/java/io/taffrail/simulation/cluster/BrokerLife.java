@@ -30,7 +30,7 @@ import io.taffrail.broker.storage.volume.OpenFiles;
 import io.taffrail.broker.storage.volume.VolumeLimits;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -52,15 +52,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A broker from its start to its end: the real partitions, fetchers and logs, put together as the
- * real broker does it.
+ * One run of a broker process: the production partitions, fetchers and logs, assembled as in the
+ * real broker.
  */
 public final class BrokerLife {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLife.class);
     static final Path DIRECTORY = Path.of("/data");
 
-    /** So small that it goes round within a run. */
+    /** Small enough to wrap around within a run. */
     private static final Journal.Size JOURNAL = new Journal.Size(3, 16 << 10, 8 << 10);
 
     private static final int MAILBOX_LIMIT = 100_000;
@@ -97,7 +97,7 @@ public final class BrokerLife {
     private final List<Runnable> background = new ArrayList<>();
 
     /**
-     * @param syncNsMax how long the disk takes to sync, at most
+     * @param syncNsMax the maximum duration of a disk sync
      */
     BrokerLife(
             SimWorld world,
@@ -140,12 +140,12 @@ public final class BrokerLife {
         return link;
     }
 
-    /** What is here by now. */
+    /** The broker's partitions, or null until its logs are open. */
     public @Nullable Partitions partitions() {
         return partitions;
     }
 
-    /** The disk is fast again. */
+    /** Sets the maximum duration of a disk sync, which ends a slow-disk fault. */
     void syncWithin(long nanosMax) {
         syncNsMax = nanosMax;
     }
@@ -281,7 +281,7 @@ public final class BrokerLife {
         if (!hasCaughtUp) {
             hasCaughtUp = true;
             following.caughtUp();
-            // After a crash logs are checked at once.
+            // After a crash, logs are recovered immediately.
             following.all().forEach(Partition::open);
         }
     }
@@ -331,7 +331,7 @@ public final class BrokerLife {
                 });
     }
 
-    /** A produce request for one partition has arrived. */
+    /** Handles a produce request for one partition. */
     void produce(
             int partition,
             ByteBuffer batches,
@@ -343,7 +343,7 @@ public final class BrokerLife {
         if (here == null || found == null) {
             var absent =
                     here == null
-                            ? Rejection.NOT_LEADER_OR_FOLLOWER
+                            ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                             : here.absence(ClusterChecker.TOPIC, partition);
             answer.accept(new AppendResult.Refused(new Rejected(absent, "not here")));
             return;
@@ -357,7 +357,9 @@ public final class BrokerLife {
                         answer));
     }
 
-    /** Moves its leaderships to other brokers, closes all logs, and ends. */
+    /**
+     * Performs a controlled shutdown: moves leadership to other brokers, closes all logs and exits.
+     */
     void stop(Runnable onStopped) {
         (store == null || store.prepareShutdown()
                         ? link.leave()
@@ -393,7 +395,7 @@ public final class BrokerLife {
         try {
             logs.close(name -> highWatermarks.getOrDefault(name, -1L));
         } catch (IOException e) {
-            // The next start checks what it finds.
+            // The next start recovers the logs.
             LOG.info("not closed cleanly: {}", e.toString());
         }
     }

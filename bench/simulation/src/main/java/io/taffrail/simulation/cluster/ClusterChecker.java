@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Watches a cluster from outside, after each event, and says when a promise is broken.
+ * Observes a cluster after each event and reports violated invariants.
  *
- * <p>Held to: what one reader may have seen at an offset, every later reader sees there; what is
- * shown is on the disks of as many replicas as {@code min.insync.replicas} asks for, and of every
- * replica that the controllers may choose as leader; one broker leads in an epoch, and its high
- * watermark never goes back behind what was shown before; a record of an idempotent producer is
- * there once, and in order; what was acknowledged was shown before.
+ * <p>The invariants: a record that was visible at an offset stays there for all later readers;
+ * visible records are on the disks of {@code min.insync.replicas} replicas, and of every replica
+ * that the controllers may elect; an epoch has one leader, whose high watermark never falls below
+ * an earlier one; the records of an idempotent producer are stored once and in order; a record is
+ * visible before it is acknowledged.
  */
 public final class ClusterChecker {
 
@@ -30,7 +30,7 @@ public final class ClusterChecker {
     private final VisibleRecords[] committed;
     private final SeenReplica[][] replicas;
 
-    /** The brokers whose disk is gone, with the registration that had it. */
+    /** The brokers that lost their disk, each with its node epoch at that time. */
     private final Map<Integer, Long> wiped = new HashMap<>();
 
     private boolean wasOneWiped;
@@ -56,7 +56,9 @@ public final class ClusterChecker {
         return marks;
     }
 
-    /** The process has ended: the content of its logs is known when another process opens them. */
+    /**
+     * Records that a process has exited. Its logs are unknown until the next process opens them.
+     */
     void onEnd(int broker) {
         for (SeenReplica each : replicas[broker]) {
             each.partition = null;
@@ -64,7 +66,9 @@ public final class ClusterChecker {
         }
     }
 
-    /** The disk is gone; until the controllers know, they count on what is not there. */
+    /**
+     * Records the loss of a disk. The controllers rely on its data until they learn of the loss.
+     */
     void onWipe(int broker) {
         mark(CoveredPath.WIPED);
         wiped.put(broker, epochOf(image, broker));
@@ -85,7 +89,7 @@ public final class ClusterChecker {
         }
     }
 
-    /** Whether a damaged record was not repaired yet. */
+    /** Whether a damaged record is still unrepaired. */
     boolean hasRot() {
         for (int id = 1; id < replicas.length; id++) {
             for (int p = 0; p < committed.length; p++) {
@@ -107,14 +111,13 @@ public final class ClusterChecker {
         return false;
     }
 
-    /** Whether the controllers count on a disk that is gone. */
+    /** Whether the controllers still rely on a lost disk. */
     boolean isCountedOnInVain() {
         return !wiped.isEmpty();
     }
 
     /**
-     * Once a broker has registered with another disk, the controllers must not count on the one
-     * before.
+     * Once a broker has registered with a new disk, the controllers must not rely on the old one.
      */
     private void forgiveTheWiped(MetadataImage next) {
         wiped.entrySet().removeIf(each -> each.getValue() != epochOf(next, each.getKey()));
@@ -125,7 +128,7 @@ public final class ClusterChecker {
         return node == null ? -1 : node.epoch();
     }
 
-    /** The cluster has agreed on something. */
+    /** Checks a newly committed metadata image. */
     public void onImage(MetadataImage next) {
         for (int p = 0; p < committed.length; p++) {
             PartitionImage before = image.partition(TOPIC, p);
@@ -166,7 +169,7 @@ public final class ClusterChecker {
         }
     }
 
-    /** Looks at every replica that has changed. To be called after each event. */
+    /** Checks every replica that has changed. Call it after each event. */
     void look(List<SimBroker> brokers) {
         boolean isNews = false;
         for (SimBroker broker : brokers) {
@@ -263,7 +266,7 @@ public final class ClusterChecker {
         }
     }
 
-    /** The batch is never sent to a reader, and a later read finds it repaired. */
+    /** A damaged batch is never sent to a reader, and a later read finds it repaired. */
     private void onRotFound(SeenReplica replica, DamagedLogException e) {
         if (!replica.hasRot()) {
             throw new Violation("an undamaged record cannot be read: %s", e);
@@ -280,7 +283,7 @@ public final class ClusterChecker {
         for (int id = 1; id < replicas.length; id++) {
             copies += replicas[id][p].durableEnd >= end ? 1 : 0;
         }
-        // A copy may be lost the moment after it was counted.
+        // A copy may be lost immediately after it was counted.
         if (copies < minInSync - (wasOneWiped ? 1 : 0)) {
             throw new Violation(
                     "partition %d shows %d records that are on the disks of %d brokers, and min.insync.replicas is %d",
@@ -288,7 +291,7 @@ public final class ClusterChecker {
         }
     }
 
-    /** Every replica that the controllers may elect has all visible records on its disk. */
+    /** Checks that every electable replica has all visible records on its disk. */
     private void checkWhoMayLead() {
         for (int p = 0; p < committed.length; p++) {
             PartitionImage agreed = image.partition(TOPIC, p);
@@ -329,9 +332,8 @@ public final class ClusterChecker {
     }
 
     /**
-     * A producer was told that its records are replicated.
-     *
-     * @param offset of the first of them
+     * Checks the records of a successful produce response.
+     * @param offset the offset of the first record
      */
     void acknowledged(int p, long offset, long[] values) {
         for (int i = 0; i < values.length; i++) {
@@ -344,12 +346,12 @@ public final class ClusterChecker {
         }
     }
 
-    /** What readers have seen. */
+    /** The records that have been visible to readers. */
     VisibleRecords visible(int partition) {
         return committed[partition];
     }
 
-    /** Whether every replica has all that was shown, and nothing else. */
+    /** Whether every replica has exactly the visible records. */
     boolean isEverywhere(int p) {
         for (int id = 1; id < replicas.length; id++) {
             PartitionView view = replicas[id][p].seen;
@@ -365,7 +367,7 @@ public final class ClusterChecker {
         return true;
     }
 
-    /** What every replica was last seen with, for people. */
+    /** Describes the last observed state of every replica, for failure messages. */
     String describe(int p) {
         var told = new StringBuilder("shown " + committed[p].size());
         for (int id = 1; id < replicas.length; id++) {

@@ -12,10 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Three brokers under the controllers' rules, in virtual time, from one seed: producers write while
- * anything may fail, and after each event {@link ClusterChecker} looks for a broken promise. Then
- * everything heals, and the cluster must come to rest with all that it acknowledged on every
- * replica.
+ * Simulates three brokers and the controllers' rules in virtual time, from one seed. Producers
+ * write while faults are injected, and {@link ClusterChecker} checks the invariants after each
+ * event. Then all faults end, and every replica must converge on all acknowledged records.
  */
 public final class ClusterSimulation {
 
@@ -58,7 +57,7 @@ public final class ClusterSimulation {
         }
     }
 
-    /** The paths that were taken, and how often. */
+    /** Runs the simulation and returns how often each path was covered. */
     public Map<CoveredPath, Integer> run() {
         begin();
         long endNs = scheduler.nowNs() + stormMs * MS;
@@ -77,12 +76,12 @@ public final class ClusterSimulation {
         return checker.marks();
     }
 
-    /** How many events it took. */
+    /** The number of events processed. */
     public long events() {
         return events;
     }
 
-    /** What it is tried with. */
+    /** Describes the configuration of this run. */
     @Override
     public String toString() {
         return "%d partitions%s, min.insync.replicas=%d, faults %s"
@@ -150,7 +149,7 @@ public final class ClusterSimulation {
                 });
     }
 
-    /** After everything has healed, all that was acknowledged is everywhere again. */
+    /** After the faults have ended, waits until every replica has all acknowledged records. */
     private void settle() {
         await("the cluster to heal", HEAL_MS_MAX, this::isAtRest);
     }
@@ -171,7 +170,7 @@ public final class ClusterSimulation {
         return true;
     }
 
-    /** Goes on until it is so, or for too long. */
+    /** Runs until the condition holds, and fails after the timeout. */
     private void await(String what, long timeoutMs, BooleanSupplier isSo) {
         long untilNs = scheduler.nowNs() + timeoutMs * MS;
         for (int i = 0; i % 50 != 0 || !isSo.getAsBoolean(); i++) {

@@ -10,14 +10,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a replica of a compacted partition must have: the latest record of each key, unless that is
- * a tombstone, which may have gone with all that it deletes.
+ * Checks that each replica of a compacted partition has the latest record of each key. A tombstone
+ * may have been removed together with all records that it deletes.
  */
 final class CompactedRecords {
 
     private CompactedRecords() {}
 
-    /** Looks at the logs of all brokers, which must have come to rest. */
+    /** Checks the logs of all brokers, which must have converged. */
     static void check(SimWorld world, int partition) {
         for (SimBroker broker : world.brokers()) {
             BrokerLife life = broker.life();

@@ -1,10 +1,10 @@
 package io.taffrail.simulation.cluster;
 
-/** Code paths that the simulations of a swarm must cover together. */
+/** Code paths that the runs of a swarm test must cover between them. */
 enum CoveredPath {
     /** A machine lost power. */
     CRASHED,
-    /** A process died and its machine lived on. */
+    /** A process was killed while its machine kept running. */
     KILLED,
     PAUSED,
     CUT,
@@ -13,7 +13,7 @@ enum CoveredPath {
     DISK_FAILED,
     /** A record was damaged on the disk of a stopped broker. */
     ROTTED,
-    /** A reader found the damage. */
+    /** A read detected the damaged record. */
     ROT_FOUND,
     CLOCK_SET,
     STOPPED_CLEANLY,
@@ -24,19 +24,19 @@ enum CoveredPath {
     ELIGIBLE_REPLICA_ELECTED,
     ISR_SHRUNK,
     ISR_EXPANDED,
-    /** A replica cut off what another leader never had. */
+    /** A replica truncated records that the new leader does not have. */
     TRUNCATED,
-    /** A crash took bytes that were in a log. */
+    /** A crash lost unsynced records. */
     UNSYNCED_LOST,
-    /** A retried batch was answered with the offset that it has had for long. */
+    /** A retried batch was acknowledged with its original offset. */
     DUPLICATE_ANSWERED,
-    /** A batch was sent to a leader that was deposed. */
+    /** A batch was sent to a deposed leader. */
     STALE_LEADER_REFUSED,
     TOO_FEW_IN_SYNC,
-    /** A broker that was paused asked before it went on. */
+    /** A broker that had been paused refreshed its metadata before it continued. */
     BROKER_DOUBTED_ITSELF,
-    /** An isolated leader refused clients. */
+    /** An isolated leader rejected clients. */
     LEADER_CUT_OFF,
-    /** A segment was written anew, without the records that later ones replace. */
+    /** Compaction rewrote a segment without its superseded records. */
     COMPACTED
 }

@@ -17,11 +17,10 @@ public final class DiskDamage {
     private DiskDamage() {}
 
     /**
-     * Somewhere in the records of a batch: damage in a header at the end of a log would keep the
-     * log from being opened. Only in records that other replicas have too: others were never
-     * acknowledged.
-     *
-     * @return whether there was a record
+     * Flips a bit in the records of a batch. Headers are spared, because a damaged header at the
+     * end of a log would prevent it from opening. Only replicated records are damaged, because
+     * others were never acknowledged.
+     * @return whether there was a record to damage
      */
     static boolean strike(SimDisk disk, Random random, IntToLongFunction committed) {
         List<Path> logs =
@@ -38,7 +37,7 @@ public final class DiskDamage {
         return strike(disk, random, file, committed.applyAsLong(partitionOf(file)));
     }
 
-    /** The same in one segment, before an offset. */
+    /** Flips a bit in a record of one segment, below the given offset. */
     public static boolean strike(SimDisk disk, Random random, Path file, long upToOffset) {
         try {
             List<int[]> bodies = bodies(disk, file, upToOffset);
@@ -58,7 +57,7 @@ public final class DiskDamage {
         return Integer.parseInt(directory.substring(directory.lastIndexOf('-') + 1));
     }
 
-    /** Where the records of each batch begin, and how many bytes they are. */
+    /** The position and length of the records of each batch. */
     private static List<int[]> bodies(SimDisk disk, Path file, long upToOffset) throws IOException {
         var bodies = new ArrayList<int[]>();
         ByteBuffer all = ByteBuffer.allocate((int) disk.size(file));

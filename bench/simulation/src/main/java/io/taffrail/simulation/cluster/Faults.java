@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The faults of one simulation. The seed switches a random half of the kinds on, so that some runs
- * have one kind over and over, which a mixture of all would hide (swarm testing).
+ * The faults of one simulation. The seed enables a random half of the kinds, so that some runs
+ * repeat a single kind and expose bugs that a mixture of all kinds would hide (swarm testing).
  */
 public final class Faults {
 
@@ -53,8 +53,8 @@ public final class Faults {
     }
 
     /**
-     * @param excluded kinds that never happen
-     * @param powerLoss what happens to a broker whose machine is to lose power
+     * @param excluded the kinds that are never injected
+     * @param powerLoss applies a power loss to a broker's machine
      */
     public Faults(
             SimWorld world, Random random, Set<Kind> excluded, Consumer<SimBroker> powerLoss) {
@@ -69,8 +69,8 @@ public final class Faults {
         }
         chosen.removeAll(excluded);
         this.kinds = new ArrayList<>(chosen);
-        // Short pauses affect requests in flight; during long ones the cluster goes on without the
-        // node.
+        // Short pauses affect requests in flight. During long pauses the cluster continues without
+        // the node.
         this.pauseMsMax = random.nextBoolean() ? 500 : 4_000;
     }
 
@@ -79,7 +79,7 @@ public final class Faults {
         return kinds.toString();
     }
 
-    /** Lets one thing go wrong. */
+    /** Injects one fault. */
     public void strike() {
         if (kinds.isEmpty() || isOneHarmed && !isWhole()) {
             return;
@@ -187,8 +187,8 @@ public final class Faults {
     }
 
     /**
-     * Stays within the promises: a replica is lost only while there is no other fault and another
-     * replica has everything, and no further fault follows until the cluster has recovered.
+     * Stays within the fault model: a disk is lost only while no other fault is active and another
+     * replica has all records, and no fault follows until the cluster has recovered.
      */
     private void wipe(SimBroker victim) {
         if (underWay == 0 && areAllServing() && isSpare(victim)) {
@@ -198,9 +198,7 @@ public final class Faults {
         }
     }
 
-    /**
-     * Like the loss of a replica: others have the record undamaged, and keep it until the repair.
-     */
+    /** As with a lost disk, other replicas have an intact copy and keep it until the repair. */
     private void rot(SimBroker victim) {
         if (underWay == 0 && isWhole()) {
             isOneHarmed = true;
@@ -229,12 +227,12 @@ public final class Faults {
                 && world.brokers().stream().allMatch(SimBroker::isServing);
     }
 
-    /** Whether a fault has begun and not ended yet. */
+    /** Whether a fault is in progress. */
     public boolean isAnyInProgress() {
         return underWay > 0 || !world.controllers().hasLeader();
     }
 
-    /** Nothing is wrong any more. */
+    /** Ends all faults. */
     public void heal() {
         world.network().heal();
         world.network().delay(MS);

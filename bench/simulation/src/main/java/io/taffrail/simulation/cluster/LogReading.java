@@ -8,23 +8,22 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Reads the simulation's records out of a log. */
+/** Reads the simulation's records from a log. */
 public final class LogReading {
 
     private static final int BYTES_MAX = 1 << 16;
 
     private LogReading() {}
 
-    /** Is shown one record. */
+    /** Receives one record at a time. */
     interface Visitor {
         void see(long offset, long value, int leaderEpoch);
     }
 
     /**
-     * Shows the records from one offset up to another, which need not be where a batch ends.
-     *
-     * @throws DamagedLogException when one is damaged
-     * @throws Violation when a record is missing that no compaction can have taken
+     * Visits the records in a range of offsets, which need not end at a batch boundary.
+     * @throws DamagedLogException if a record is damaged
+     * @throws Violation if a record is missing that compaction cannot have removed
      */
     static void forEach(LogView log, long from, long upTo, Visitor visitor)
             throws DamagedLogException {
@@ -53,7 +52,7 @@ public final class LogReading {
         }
     }
 
-    /** In a compacted topic it stands in a header, since a tombstone has no value. */
+    /** In a compacted topic the value is stored in a header, because a tombstone has no value. */
     public static long valueOf(BatchReader reader) throws CorruptBatchException {
         ByteBuffer value = reader.value();
         long[] found = {value == null ? -1 : value.getLong(value.position())};

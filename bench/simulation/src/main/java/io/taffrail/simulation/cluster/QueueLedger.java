@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** What workers have seen of one partition's queue, checked against the queue's guarantees. */
+/** The workers' observations of one partition's queue, checked against the queue's guarantees. */
 final class QueueLedger {
 
     private final SimWorld world;
@@ -17,7 +17,9 @@ final class QueueLedger {
     private final Set<Long> processed = new HashSet<>();
     private final Set<Long> deadLetters = new HashSet<>();
 
-    /** From when on no new fetch may return the offset, and why. */
+    /**
+     * For each finished offset, the time after which no new fetch may return it, and the reason.
+     */
     private final Map<Long, Final> finals = new HashMap<>();
 
     private record Final(long sinceNs, String why) {}
@@ -69,7 +71,7 @@ final class QueueLedger {
         }
     }
 
-    /** A worker has done the job, whether or not its acknowledgement arrives. */
+    /** Records that a worker has processed the job, whether or not its acknowledgement arrives. */
     void processed(long offset) {
         processed.add(offset);
     }

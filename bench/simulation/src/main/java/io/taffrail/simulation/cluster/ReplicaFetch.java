@@ -15,7 +15,7 @@ import io.taffrail.broker.storage.read.ReadResult;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.read.ReadResult.OutOfRange;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +28,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A follower's fetch at the leader: looks, waits for news if there is none, and answers once. */
+/**
+ * Serves a follower's fetch at the leader: reads, waits if there are no new records, and responds
+ * once.
+ */
 final class ReplicaFetch {
 
     private static final long WAIT_NS = 500_000_000;
@@ -74,7 +77,7 @@ final class ReplicaFetch {
         if (isOver) {
             return;
         }
-        // First the place to wait at, then the look, so that no news is missed between them.
+        // Register before reading, so that no append between the two is missed.
         for (PartitionId id : wanted.keySet()) {
             Partition partition = find(id);
             if (partition != null) {
@@ -107,7 +110,7 @@ final class ReplicaFetch {
     }
 
     /**
-     * @param isLast whether an answer without records is wanted too
+     * @param isLast whether to return a response even if it has no records
      */
     private Map<PartitionId, LeaderAnswer> look(boolean isLast) {
         Map<PartitionId, LeaderAnswer> found = new TreeMap<>(BY_NAME);
@@ -123,7 +126,7 @@ final class ReplicaFetch {
     private @Nullable LeaderAnswer look(PartitionId id, Wanted want, boolean isLast) {
         Partition partition = find(id);
         if (partition == null) {
-            return refused(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+            return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         PartitionView view = partition.view();
         if (view == null) {
@@ -151,11 +154,11 @@ final class ReplicaFetch {
         };
     }
 
-    private static Rejection rejection(Refused refused) {
+    private static ErrorCode rejection(Refused refused) {
         return switch (refused.standing()) {
-            case FENCED -> Rejection.FENCED_LEADER_EPOCH;
-            case UNKNOWN -> Rejection.UNKNOWN_LEADER_EPOCH;
-            default -> Rejection.NOT_LEADER_OR_FOLLOWER;
+            case FENCED -> ErrorCode.FENCED_LEADER_EPOCH;
+            case UNKNOWN -> ErrorCode.UNKNOWN_LEADER_EPOCH;
+            default -> ErrorCode.NOT_LEADER_OR_FOLLOWER;
         };
     }
 
@@ -185,13 +188,13 @@ final class ReplicaFetch {
                     bytes.flip(), view.highWatermark(), view.log().logStartOffset());
         } catch (DamagedLogException e) {
             partition.onUnreadable(e);
-            return refused(Rejection.KAFKA_STORAGE_ERROR);
+            return refused(ErrorCode.KAFKA_STORAGE_ERROR);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static LeaderAnswer refused(Rejection reason) {
+    private static LeaderAnswer refused(ErrorCode reason) {
         return new LeaderAnswer.Refused(new Rejected(reason, "the leader refuses"));
     }
 }

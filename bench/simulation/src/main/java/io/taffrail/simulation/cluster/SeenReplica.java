@@ -4,7 +4,7 @@ import io.taffrail.broker.partition.Partition;
 import io.taffrail.broker.partition.PartitionView;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one replica from outside. */
+/** The checker's last observation of one replica. */
 final class SeenReplica {
     @Nullable Partition partition;
     @Nullable PartitionView seen;
@@ -13,7 +13,7 @@ final class SeenReplica {
     long comparedUpTo;
     long endBefore;
 
-    /** The damage lies before that offset. */
+    /** The damaged record is below this offset. */
     long rotBefore;
 
     boolean hasRot() {

@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A broker's machine: a disk that outlives the processes that run on it, one after the other. */
+/** A broker's machine: a disk that outlives the successive broker processes. */
 public final class SimBroker {
 
     public static final Path LOG_DIRECTORY = BrokerLife.DIRECTORY;
@@ -48,7 +48,7 @@ public final class SimBroker {
         return disk;
     }
 
-    /** The next process finds this disk. */
+    /** Sets the disk for the next process. */
     public void mount(SimDisk other) {
         other.clock(clock::nowMs);
         disk = other;
@@ -63,23 +63,23 @@ public final class SimBroker {
         return clock;
     }
 
-    /** The process that runs, or null. */
+    /** The running process, or null. */
     public @Nullable BrokerLife life() {
         BrokerLife present = life;
         return present != null && present.process().isAlive() ? present : null;
     }
 
-    /** Counts the processes that ran here, so that each can be told from the one before. */
+    /** The number of processes started on this machine, which distinguishes one from the next. */
     int lives() {
         return lives;
     }
 
-    /** Whether a process runs, and is to go on. */
+    /** Whether a process is running and not shutting down. */
     boolean isRunning() {
         return life() != null && !isStopping;
     }
 
-    /** Whether the controllers know this very process, and let it serve. */
+    /** Whether the running process is registered with the controllers and active. */
     public boolean isServing() {
         BrokerLife running = life();
         NodeImage node = world.controllers().image().node(id);
@@ -90,7 +90,7 @@ public final class SimBroker {
                 && node.epoch() == running.link().nodeEpoch();
     }
 
-    /** Starts a process, or another one as soon as the present one has stopped. */
+    /** Starts a process. If one is shutting down, the new one starts when it has stopped. */
     public void start() {
         if (life() != null) {
             isWantedAgain = isStopping;
@@ -104,20 +104,20 @@ public final class SimBroker {
         begun.process().run(begun::start);
     }
 
-    /** Repeats a start that has failed, as a supervisor does. */
+    /** Retries a failed start, as a supervisor does. */
     void startIfFailed() {
         if (life != null && life.hasFailedToStart()) {
             start();
         }
     }
 
-    /** The process dies; what it wrote is the operating system's to keep. */
+    /** Kills the process. Its unsynced writes remain in the page cache. */
     public void kill() {
         BrokerLife dying = life();
         if (dying != null) {
             end(dying);
             world.checker().mark(CoveredPath.KILLED);
-            // Its machine closes the connections.
+            // The operating system closes the connections.
             world.network()
                     .send(
                             id,
@@ -128,8 +128,8 @@ public final class SimBroker {
     }
 
     /**
-     * The machine loses power: other nodes get no message, and only synced bytes are sure to
-     * remain.
+     * Cuts the power: other nodes are not notified, and only synced bytes are guaranteed to
+     * survive.
      */
     public void crash() {
         BrokerLife dying = life();
@@ -145,14 +145,17 @@ public final class SimBroker {
         world.checker().onEnd(id);
     }
 
-    /** The machine comes back with an empty disk. */
+    /** Crashes the machine and replaces its disk with an empty one. */
     void wipe() {
         crash();
         disk = newDisk();
         world.checker().onWipe(id);
     }
 
-    /** The process moves its leaderships away, closes its logs and ends. */
+    /**
+     * Starts a controlled shutdown: the process hands over its leaderships, closes its logs and
+     * exits.
+     */
     public void stop() {
         BrokerLife leaving = life();
         if (leaving != null && !isStopping) {
@@ -161,7 +164,7 @@ public final class SimBroker {
         }
     }
 
-    /** As {@link #stop}; a record is damaged while it is stopped. */
+    /** Like {@link #stop}, and damages a record while the broker is stopped. */
     void stopAndRot() {
         isToRot = isRunning();
         stop();
@@ -193,12 +196,12 @@ public final class SimBroker {
         }
     }
 
-    /** One of the next syncs fails, after which the content of the disk is unknown. */
+    /** Fails one of the next syncs, after which the content of the disk is unknown. */
     void failDisk(int afterSyncs) {
         disk.failSyncAfter(afterSyncs);
     }
 
-    /** Syncs of later processes take up to that long. */
+    /** Sets the maximum duration of a sync for later processes. */
     void slowDisk(long nanosMax) {
         syncNsMax = nanosMax;
     }

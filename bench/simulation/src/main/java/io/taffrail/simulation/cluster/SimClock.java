@@ -2,7 +2,10 @@ package io.taffrail.simulation.cluster;
 
 import io.taffrail.kernel.runtime.Clock;
 
-/** A node's clock in virtual time. Its time of day may be wrong; its stopwatch never is. */
+/**
+ * A node's clock in virtual time. The wall clock can be skewed; the monotonic clock is always
+ * correct.
+ */
 public final class SimClock implements Clock {
 
     private static final long EPOCH_MS = 1_700_000_000_000L;
@@ -15,7 +18,7 @@ public final class SimClock implements Clock {
         this.scheduler = scheduler;
     }
 
-    /** Sets the time of day that many milliseconds off. */
+    /** Skews the wall clock by the given number of milliseconds. */
     public void skew(long ms) {
         skewMs = ms;
     }

@@ -12,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the logs of a broker as its threads do: a step at a time, with anything else in between.
+ * Compacts a broker's logs as the compactor threads do: one step at a time, interleaved with other
+ * events.
  */
 final class SimCompactor {
 
@@ -34,7 +35,7 @@ final class SimCompactor {
         this.random = random;
     }
 
-    /** Looks again and again, for as long as the process lives. */
+    /** Checks periodically for partitions to compact, until the process exits. */
     void begin() {
         process.after(
                 LOOK_NS,

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controllers as nodes see them: an ordered log with the real rules behind it, which sometimes
- * has no leader. A command that was sent to a lost leader may have been logged or not; its sender
- * gets no answer.
+ * The controllers as seen by other nodes: an ordered log that applies the production rules and
+ * sometimes has no leader. A command sent to a leader that is then lost may or may not be
+ * committed, and its sender gets no response.
  */
 public final class SimControllers {
 
@@ -52,14 +52,13 @@ public final class SimControllers {
     private long lastCommitNs;
 
     /**
-     * What a node is told after its heartbeat.
-     *
-     * @param isRegistered whether it is, in that epoch
+     * The response to a heartbeat.
+     * @param isRegistered whether the node is registered with the heartbeat's epoch
      */
     record Standing(boolean isRegistered, boolean isFenced, boolean mayStop) {}
 
     /**
-     * @param onApplied told of each image as soon as the cluster has agreed on it
+     * @param onApplied called with each image as soon as it is committed
      */
     public SimControllers(
             SimScheduler scheduler, Random random, Consumer<MetadataImage> onApplied) {
@@ -71,22 +70,22 @@ public final class SimControllers {
         process.after(0, this::checkSessions);
     }
 
-    /** Where messages to the controllers arrive. */
+    /** The process that receives messages to the controllers. */
     public SimProcess process() {
         return process;
     }
 
-    /** What the cluster has committed, also before any node knows it. */
+    /** The committed metadata, which no node may have received yet. */
     public MetadataImage image() {
         return image;
     }
 
-    /** Whether a leader can answer. */
+    /** Whether there is a leader to respond. */
     boolean hasLeader() {
         return hasLeader;
     }
 
-    /** Loses the leader for a while. The next leader has not heard from any node yet. */
+    /** Removes the leader for a while. The next leader starts without any heartbeats. */
     void changeLeader(long withoutMs) {
         if (!hasLeader) {
             return;
@@ -103,7 +102,7 @@ public final class SimControllers {
     }
 
     /**
-     * @param onReply called when the command was decided; never when the leader is lost before
+     * @param onReply called with the decision, or never if the leader is lost first
      */
     public void propose(ControllerCommand command, Consumer<CommandReply> onReply) {
         int ofTerm = term;
@@ -120,12 +119,15 @@ public final class SimControllers {
                 });
     }
 
-    /** The controller of a joining node has entered the quorum. */
+    /** Adds the controller of a joining node to the quorum. */
     public void addVoter(JoinedNode node) {
         voters.add(node);
     }
 
-    /** As the registration handler: a second process of a live broker does not reach the log. */
+    /**
+     * Like the registration handler, rejects a second process of a live broker before the command
+     * is logged.
+     */
     void register(RegisterNode command, long previousEpoch, Consumer<CommandReply> onReply) {
         heartbeats
                 .objection(image, command, previousEpoch, nowMs())
@@ -150,9 +152,8 @@ public final class SimControllers {
     }
 
     /**
-     * Gives all entries after the index, or else the next one once it is there.
-     *
-     * @param mayWait whether an empty answer is worth nothing
+     * Returns all entries after the index, or else the next entry once it is committed.
+     * @param mayWait whether to wait instead of returning an empty response
      */
     void follow(long afterIndex, boolean mayWait, Consumer<List<MetadataEntry>> onEntries) {
         if (afterIndex < entries.size() || !mayWait) {
@@ -163,7 +164,7 @@ public final class SimControllers {
     }
 
     /**
-     * @param connection tells one life of a node from another
+     * @param connection identifies the node's process
      */
     void heartbeat(Heartbeat heartbeat, Object connection, Consumer<Standing> onStanding) {
         if (!isRegistered(heartbeat)) {
@@ -191,7 +192,7 @@ public final class SimControllers {
         return new Standing(true, node.fenced(), heartbeat.wantsShutdown() && hasHandedOver);
     }
 
-    /** The node's last connection has ended. */
+    /** Handles the close of a node's last connection. */
     public void closed(int nodeId, Object connection) {
         if (hasLeader) {
             heartbeats

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Proposals that are asked again until there is an answer, as over the wire. */
+/** Sends ISR proposals and retries until there is a response, like the wire implementation. */
 final class SimIsrProposals implements IsrProposals {
 
     private static final long RETRY_NS = 50_000_000;
@@ -65,7 +65,7 @@ final class SimIsrProposals implements IsrProposals {
                 });
     }
 
-    /** Null when only another try can tell. */
+    /** Returns null if the outcome is unknown and the proposal must be retried. */
     private static @Nullable Outcome outcome(Proposal proposal, @Nullable CommandReply reply) {
         if (!(reply instanceof IsrOutcomes outcomes)) {
             return null;

@@ -23,8 +23,8 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker's tie to the controllers over the simulated network: it does what the real link does, in
- * the same order, without its wire.
+ * A broker's link to the controllers over the simulated network. It performs the same steps as the
+ * production link, in the same order, without the wire protocol.
  */
 public final class SimLink {
 
@@ -65,7 +65,7 @@ public final class SimLink {
         return nodeEpoch;
     }
 
-    /** Finds the cluster, without being part of it yet. */
+    /** Fetches the cluster's metadata without registering. */
     public void discover(Runnable onFound) {
         this.<List<MetadataEntry>>ask(
                 answer -> world.controllers().follow(0, false, answer),
@@ -84,12 +84,12 @@ public final class SimLink {
         to.accept(image);
     }
 
-    /** Asks to be fenced while that is so. */
+    /** Requests to be fenced while the condition holds. */
     void fenceWhile(BooleanSupplier wanted) {
         wantsFence = wanted;
     }
 
-    /** Told of every heartbeat that is answered with leave to serve. */
+    /** Sets the callback for every heartbeat response that leaves the broker unfenced. */
     void whenToldToServe(Runnable told) {
         onToldToServe = told;
     }
@@ -103,7 +103,9 @@ public final class SimLink {
         register();
     }
 
-    /** Asks to leave; completes when the controllers agree, or cannot be asked. */
+    /**
+     * Requests a controlled shutdown. Completes when the controllers approve it or are unreachable.
+     */
     CompletableFuture<Void> leave() {
         isLeaving = true;
         if (isRegistered) {
@@ -118,7 +120,10 @@ public final class SimLink {
         isClosed = true;
     }
 
-    /** Everything up to now; true when the image has it and the listener was told. */
+    /**
+     * Fetches all committed metadata. Completes with true once it is in the image and the listener
+     * has been notified.
+     */
     public CompletableFuture<Boolean> refresh() {
         var refreshing = new CompletableFuture<Boolean>();
         int ofAttempt = attempt;
@@ -135,13 +140,14 @@ public final class SimLink {
     }
 
     /**
-     * @param onReply null when there was no answer: it may have been decided all the same
+     * @param onReply receives null if there was no response, in which case the command may still
+     * have been committed
      */
     void propose(ControllerCommand command, Consumer<@Nullable CommandReply> onReply) {
         ask(answer -> world.controllers().propose(command, answer), onReply);
     }
 
-    /** As {@code ReplicaReports.send}. */
+    /** Equivalent to {@code ReplicaReports.send}. */
     void report(ReplicaReport report, IntConsumer onOutcome) {
         propose(
                 new ReportReplicas(nodeId, nodeEpoch, List.of(report)),
@@ -236,7 +242,8 @@ public final class SimLink {
                 answer -> world.controllers().follow(image.appliedIndex(), true, answer),
                 entries -> {
                     if (ofAttempt == attempt && !isClosed) {
-                        // A lost answer is asked for again: entries are numbered.
+                        // After a lost response the request is repeated, which is safe because
+                        // entries are numbered.
                         apply(entries == null ? List.of() : entries);
                         follow(ofAttempt);
                     }
@@ -254,7 +261,7 @@ public final class SimLink {
         }
     }
 
-    /** One request and its answer, each of which may be late or lost. */
+    /** Sends one request. The request and its response can each be delayed or lost. */
     private <T> void ask(Consumer<Consumer<T>> request, Consumer<@Nullable T> onAnswer) {
         new Asking<T>(onAnswer).begin(request);
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * A loop in virtual time: tasks run in the order in which they were offered, each as an event of
- * its own, so that events of other nodes, and the checks, may come between any two.
+ * An event loop in virtual time. Tasks run in submission order, each as a separate event, so that
+ * other nodes' events and the checks can run between any two.
  */
 public final class SimLoop implements Loop {
 
@@ -23,7 +23,7 @@ public final class SimLoop implements Loop {
     private boolean isClosed;
 
     /**
-     * @param capacity tasks that may wait before {@link #offer} refuses
+     * @param capacity the number of queued tasks at which {@link #offer} rejects new ones
      */
     public SimLoop(SimProcess process, int capacity) {
         this.process = process;
@@ -54,7 +54,10 @@ public final class SimLoop implements Loop {
         return timer;
     }
 
-    /** Due or not, it does not run once it is cancelled: a pause may lie between the two. */
+    /**
+     * Checks for cancellation when it runs, because the process can pause after the task becomes
+     * due.
+     */
     private static final class CancellableTask implements Runnable, Timer {
         private final Runnable task;
         private boolean isCancelled;

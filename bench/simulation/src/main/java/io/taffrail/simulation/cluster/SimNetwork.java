@@ -7,9 +7,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Carries messages between nodes: late, or never. Messages of one direction between two nodes
- * arrive in the order in which they were sent, as on a connection; others overtake each other
- * freely. A request and its answer are two messages, so each can be lost without the other.
+ * Delivers messages between nodes, with delays and losses. Messages in one direction between two
+ * nodes arrive in order, as on a connection; all others can be reordered. A request and its
+ * response are separate messages, so either can be lost.
  */
 public final class SimNetwork {
 
@@ -27,21 +27,21 @@ public final class SimNetwork {
         this.random = random;
     }
 
-    /** Each message takes up to that long. */
+    /** Sets the maximum delay of a message. */
     public void delay(long nanosMax) {
         delayNsMax = nanosMax;
     }
 
     /**
-     * @param probability of each message to be lost, 0 to 1
+     * @param probability the probability that a message is lost, from 0 to 1
      */
     public void lose(double probability) {
         loss = probability;
     }
 
     /**
-     * No message arrives in this direction any more, not even one in flight; the other direction
-     * stays open.
+     * Drops all messages in this direction, including those in flight. The other direction stays
+     * open.
      */
     public void cut(int from, int to) {
         cuts.add(new Link(from, to));
@@ -51,25 +51,24 @@ public final class SimNetwork {
         cuts.remove(new Link(from, to));
     }
 
-    /** Messages in this direction wait that long, and then arrive in order. */
+    /** Holds messages in this direction for the given duration, and then delivers them in order. */
     public void stall(int from, int to, long durationNs) {
         lastArrivalNs.merge(new Link(from, to), scheduler.nowNs() + durationNs, Math::max);
     }
 
-    /** No cut from now on. */
+    /** Ends all network partitions. */
     public void join() {
         cuts.clear();
     }
 
-    /** No cut and no loss from now on. */
+    /** Ends all network partitions and message loss. */
     public void heal() {
         cuts.clear();
         loss = 0;
     }
 
     /**
-     * Delivers a message to a process, if it arrives at all and the process is still the same.
-     *
+     * Delivers a message to a process, unless the message is lost or the process has exited.
      * @param delivery runs in the receiver
      */
     public void send(int from, int to, SimProcess receiver, Runnable delivery) {
@@ -79,7 +78,7 @@ public final class SimNetwork {
         if (isLost) {
             return;
         }
-        // A nanosecond apart, since the seed would shuffle what arrives at once.
+        // One nanosecond apart, because the scheduler shuffles simultaneous events.
         long inOrderNs = Math.max(arrivesNs, lastArrivalNs.getOrDefault(link, 0L) + 1);
         lastArrivalNs.put(link, inOrderNs);
         scheduler.after(

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what another broker shows of a partition, over the simulated network. */
+/** Reads the visible records of a partition from another broker, over the simulated network. */
 final class SimPeerRecords implements PeerRecords {
 
     private static final long ANSWER_NS = 1_000_000_000;

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * One life of a node's process. While it is paused, what falls due waits and runs in its order when
- * it goes on; once it is killed nothing of it ever runs, and a restart is a process of its own.
+ * One run of a node's process. While it is paused, due tasks are held, and they run in order when
+ * it resumes. After it is killed, none of its tasks run. A restart creates a new process.
  */
 public final class SimProcess {
 
@@ -18,12 +18,15 @@ public final class SimProcess {
         this.scheduler = scheduler;
     }
 
-    /** Runs the task after that many nanoseconds, as {@link #run} would then. */
+    /** Passes the task to {@link #run} after the given number of nanoseconds. */
     public void after(long delayNs, Runnable task) {
         scheduler.after(delayNs, () -> run(task));
     }
 
-    /** Runs the task now, later if the process is paused, never if it is dead. */
+    /**
+     * Runs the task immediately, holds it if the process is paused, or drops it if the process is
+     * dead.
+     */
     public void run(Runnable task) {
         if (!isAlive) {
             return;
@@ -43,7 +46,7 @@ public final class SimProcess {
         isPaused = true;
     }
 
-    /** What was held runs before anything new does. */
+    /** Resumes the process. Held tasks run before any new task. */
     public void resume() {
         isPaused = false;
         while (isAlive && !isPaused) {

@@ -3,7 +3,7 @@ package io.taffrail.simulation.cluster;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A client that writes to one partition with acks=all. Idempotent, as Kafka's producer is by
- * default: up to five batches in flight, and when one fails, all that are not acknowledged are sent
- * again in their order, to the leader of that time. Without idempotence each batch is sent once,
- * and the outcome of a failed one is unknown.
+ * A client that writes to one partition with acks=all. With idempotence, Kafka's default, up to
+ * five batches are in flight, and after a failure all unacknowledged batches are resent in order to
+ * the current leader. Without idempotence each batch is sent once, and the outcome of a failed
+ * batch is unknown.
  */
 final class SimProducer {
 
@@ -86,16 +86,16 @@ final class SimProducer {
     }
 
     /**
-     * Brokers remember as many batches back: the oldest that is not acknowledged must be one. And
-     * of a producer that they do not know they take any batch for the first, as Kafka does, so that
-     * nothing can be promised of a second one before the first is acknowledged.
+     * Brokers remember a limited number of recent batches, which must include the oldest
+     * unacknowledged one. Like Kafka, they accept any sequence number from an unknown producer, so
+     * a second batch has no ordering guarantee until the first is acknowledged.
      */
     private boolean isWindowFull() {
         Batch oldest = unacknowledged.peek();
         return oldest != null && (oldest.index == 0 || batches - oldest.index >= IN_FLIGHT_MAX);
     }
 
-    /** Writes no new batches; those in flight are still sent until they are acknowledged. */
+    /** Stops writing new batches. Batches in flight are retried until they are acknowledged. */
     void stop() {
         isStopped = true;
     }
@@ -143,7 +143,7 @@ final class SimProducer {
         for (long value : batch.values) {
             byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
             if (isKeyed) {
-                // Segments close by the time of their records, which must pass for that.
+                // Segments roll by record timestamp, so the timestamps must advance.
                 writer.append(
                         batch.timeMs,
                         Values.key(value),
@@ -164,7 +164,7 @@ final class SimProducer {
                             "producer %d has %d batches in flight, and partition %d has forgotten one",
                             id, unacknowledged.size(), partition);
             case Appended appended -> {
-                // Also when it comes late: once acknowledged is acknowledged.
+                // A late acknowledgement is binding too.
                 world.checker().acknowledged(partition, appended.firstOffset(), batch.values);
                 if (appended.isDuplicate()) {
                     world.checker().mark(CoveredPath.DUPLICATE_ANSWERED);
@@ -179,7 +179,7 @@ final class SimProducer {
         }
     }
 
-    private void note(Rejection reason) {
+    private void note(ErrorCode reason) {
         switch (reason) {
             case NOT_LEADER_OR_FOLLOWER -> world.checker().mark(CoveredPath.STALE_LEADER_REFUSED);
             case NOT_ENOUGH_REPLICAS -> world.checker().mark(CoveredPath.TOO_FEW_IN_SYNC);
@@ -205,7 +205,7 @@ final class SimProducer {
         unacknowledged.forEach(this::send);
     }
 
-    /** By what some broker knows, which may be old. */
+    /** Uses the metadata of a random broker, which may be stale. */
     private void findLeader() {
         BrokerLife asked = world.brokers().get(random.nextInt(world.brokers().size())).life();
         PartitionImage known =

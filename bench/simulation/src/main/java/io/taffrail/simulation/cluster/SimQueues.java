@@ -13,7 +13,7 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -43,7 +43,7 @@ final class SimQueues {
     private final Map<BrokerLife, Queues> byLife = new HashMap<>();
 
     /**
-     * @param onDeadLetter told when one is replicated
+     * @param onDeadLetter called when a dead letter has been replicated
      */
     SimQueues(SimWorld world, Consumer<DeadLetter> onDeadLetter) {
         this.world = world;
@@ -51,8 +51,8 @@ final class SimQueues {
     }
 
     /**
-     * Sends a request, which can be lost, as can its response. Some overtake others, as after a
-     * reconnect.
+     * Sends a request. The request or its response can be lost, and some requests are reordered, as
+     * after a reconnect.
      */
     <T> CompletableFuture<T> call(
             int from,
@@ -118,7 +118,7 @@ final class SimQueues {
                                                 life.process(),
                                                 to,
                                                 QueueStateResult.failed(
-                                                        Rejection.NETWORK_EXCEPTION, "no response"),
+                                                        ErrorCode.NETWORK_EXCEPTION, "no response"),
                                                 (_, other) -> other.store().serve(change)),
                                 () -> {},
                                 (topic, partition, batch) ->
@@ -128,7 +128,7 @@ final class SimQueues {
                                                 topic.partitions().get(partition).leader(),
                                                 Optional.of(
                                                         new Rejected(
-                                                                Rejection.NETWORK_EXCEPTION,
+                                                                ErrorCode.NETWORK_EXCEPTION,
                                                                 "no response")),
                                                 (other, _) ->
                                                         append(other, topic, partition, batch)),
@@ -139,7 +139,7 @@ final class SimQueues {
         return queues;
     }
 
-    /** The link has room for one listener, which the partitions use. */
+    /** Polls, because the link supports only one listener and the partitions use it. */
     private static void follow(BrokerLife life, Queues queues, MetadataImage known) {
         MetadataImage image = life.link().image();
         if (image != known) {

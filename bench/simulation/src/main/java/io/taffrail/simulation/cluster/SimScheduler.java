@@ -4,8 +4,8 @@ import java.util.PriorityQueue;
 import java.util.Random;
 
 /**
- * Virtual time and what is to happen in it. The seed chooses the order of events at the same
- * instant. Code that needs a certain order must enforce it, as on real machines.
+ * Virtual time and the queue of future events. The seed determines the order of simultaneous
+ * events, so code that needs a particular order must enforce it, as on real machines.
  */
 public final class SimScheduler {
 
@@ -54,7 +54,7 @@ public final class SimScheduler {
 
     /**
      * @param delayNs at least 0
-     * @throws IllegalArgumentException when the event would lie in the past
+     * @throws IllegalArgumentException if the delay is negative
      */
     public void after(long delayNs, Runnable action) {
         if (delayNs < 0) {
@@ -64,7 +64,10 @@ public final class SimScheduler {
         queue.add(new Event(nowNs + delayNs, random.nextInt(), scheduled++, action));
     }
 
-    /** Ends the run with the next event; thrown at once, a future could swallow the violation. */
+    /**
+     * Fails the run in a separate event, because a future could swallow a violation that is thrown
+     * directly.
+     */
     public void fail(AssertionError violation) {
         after(
                 0,
@@ -74,9 +77,8 @@ public final class SimScheduler {
     }
 
     /**
-     * Lets the next event happen, moving time to it.
-     *
-     * @return false when nothing will ever happen again
+     * Advances the time to the next event and runs it.
+     * @return false if there are no more events
      */
     public boolean step() {
         Event next = queue.poll();

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.LongSupplier;
 
-/** The syncs of a log directory on a simulated disk. They take a while, during which logs grow. */
+/**
+ * The syncs of a log directory on a simulated disk. A sync takes time, during which the logs can
+ * grow.
+ */
 final class SimSyncs implements LogSyncs {
 
     private static final long RETRY_MS = 200;
@@ -39,7 +42,7 @@ final class SimSyncs implements LogSyncs {
 
     @Override
     public void request(PartitionLog log, Loop loop, Runnable onSynced) {
-        // The close of a log makes it durable.
+        // Closing a log syncs it.
         SyncTask task = isFinished ? null : log.beginSync();
         if (task != null) {
             var job = new Job(log, loop, task, onSynced);
@@ -72,7 +75,7 @@ final class SimSyncs implements LogSyncs {
         together.forEach(each -> each.loop.execute(() -> complete(each)));
     }
 
-    /** The others that wait take part. */
+    /** Adds all other waiting jobs to the commit. */
     private List<Job> withOthers(Job job) {
         var together = new ArrayList<>(jobs);
         jobs.clear();

@@ -13,7 +13,7 @@ import io.taffrail.gateway.delivery.Outcome;
 import io.taffrail.gateway.delivery.RecordId;
 import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -41,7 +41,7 @@ final class SimWebhook implements QueueSimulation.Worker {
     private static final long LOCK_MS = START_WITHIN_MS + SimEndpoint.TIMEOUT_MS + 300;
     private static final long TICK_MS = 50;
     private static final Rejected NO_RESPONSE =
-            new Rejected(Rejection.NETWORK_EXCEPTION, "no response");
+            new Rejected(ErrorCode.NETWORK_EXCEPTION, "no response");
 
     private final SimWorld world;
     private final SimQueues queues;

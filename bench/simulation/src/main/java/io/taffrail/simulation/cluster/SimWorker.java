@@ -3,7 +3,7 @@ package io.taffrail.simulation.cluster;
 import io.taffrail.broker.queue.QueueFetch;
 import io.taffrail.broker.queue.state.Demand;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -69,7 +69,7 @@ final class SimWorker implements QueueSimulation.Worker {
                         new QueueFetch.Result(
                                 key,
                                 null,
-                                new Rejected(Rejection.NETWORK_EXCEPTION, "no response")));
+                                new Rejected(ErrorCode.NETWORK_EXCEPTION, "no response")));
         var unused =
                 queues.call(
                                 address,
@@ -177,7 +177,7 @@ final class SimWorker implements QueueSimulation.Worker {
                 address,
                 process,
                 broker,
-                QueueResult.failed(Rejection.NETWORK_EXCEPTION, "no response"),
+                QueueResult.failed(ErrorCode.NETWORK_EXCEPTION, "no response"),
                 (_, there) ->
                         there.execute(QueueCommand.of(GROUP, key.topicId(), action, List.of(item)))
                                 .thenApply(List::getFirst));

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * What all nodes of a simulated cluster share.
- *
- * @param random chooses delays; the scheduler and the network choose with their own
- * @param brokers by their ids, from 1
- * @param isCompacted whether a topic may be compacted, so that brokers run a compactor
+ * The state shared by all nodes of a simulated cluster.
+ * @param random chooses delays; the scheduler and the network have their own generators
+ * @param brokers in order of id, starting at 1
+ * @param isCompacted whether a topic may be compacted, in which case brokers run a compactor
  */
 public record SimWorld(
         SimScheduler scheduler,
@@ -21,7 +20,7 @@ public record SimWorld(
         ClusterChecker checker,
         boolean isCompacted) {
 
-    /** A world whose brokers are not started yet. */
+    /** Creates a world whose brokers are not started yet. */
     public static SimWorld of(
             Random seeds, int brokers, ClusterChecker checker, boolean isCompacted) {
         var scheduler = new SimScheduler(new Random(seeds.nextLong()));

@@ -1,8 +1,8 @@
 package io.taffrail.simulation.cluster;
 
 /**
- * The values of records: the id of the producer, and the number of records that it has written to
- * the partition before.
+ * Encodes record values: the producer id, and the number of records that the producer has
+ * previously written to the partition.
  */
 public final class Values {
 
@@ -27,13 +27,13 @@ public final class Values {
         return (int) value;
     }
 
-    /** The key that the record has in a compacted topic: each is written a few times. */
+    /** The record's key in a compacted topic. Each key is written a few times. */
     public static byte[] key(long value) {
         int key = number(value) / WRITES_OF_A_KEY;
         return new byte[] {(byte) producer(value), (byte) (key >> 8), (byte) key};
     }
 
-    /** Whether it deletes its key in a compacted topic, for good. */
+    /** Whether the record is a tombstone in a compacted topic. Its key is never written again. */
     public static boolean isTombstone(long value) {
         return number(value) % WRITES_OF_A_KEY == WRITES_OF_A_KEY - 1;
     }

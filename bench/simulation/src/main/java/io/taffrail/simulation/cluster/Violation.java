@@ -3,7 +3,10 @@ package io.taffrail.simulation.cluster;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** A checker's report that a guarantee does not hold. No other failure detects a planted bug. */
+/**
+ * A checker's report that a guarantee does not hold. Only this failure counts as detecting a
+ * planted bug.
+ */
 public final class Violation extends AssertionError {
 
     private static final long serialVersionUID = 1L;
@@ -18,7 +21,10 @@ public final class Violation extends AssertionError {
         }
     }
 
-    /** The violation that failed a future, or else an error that does not count as one. */
+    /**
+     * Returns the violation that failed a future, or wraps any other failure in a plain assertion
+     * error.
+     */
     public static AssertionError unwrap(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof Violation violation ? violation : new AssertionError(failure);

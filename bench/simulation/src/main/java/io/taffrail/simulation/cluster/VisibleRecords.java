@@ -22,7 +22,7 @@ final class VisibleRecords {
         this.partition = partition;
     }
 
-    /** The offset after the last record that was shown. */
+    /** The offset after the last visible record. */
     int size() {
         return size;
     }
@@ -31,7 +31,7 @@ final class VisibleRecords {
         return values[(int) offset];
     }
 
-    /** A leader shows one more record than any replica before. */
+    /** Adds a record that a leader has made visible for the first time. */
     void add(long value, int epoch) {
         if (size == values.length) {
             values = Arrays.copyOf(values, size * 2);
@@ -52,7 +52,7 @@ final class VisibleRecords {
         lastNumbers.put(producer, number);
     }
 
-    /** Some log has that record at that offset, which was shown before. */
+    /** Checks a replica's record against the record that was visible at that offset. */
     void compare(int broker, long offset, long value, int epoch) {
         int at = (int) offset;
         if (values[at] != value || epochs[at] != epoch) {
@@ -68,7 +68,7 @@ final class VisibleRecords {
         }
     }
 
-    /** A broker leads in that epoch, and shows that much. */
+    /** Records and checks the high watermark of the leader of an epoch. */
     void led(int broker, int epoch, long highWatermark, boolean isSettled) {
         Integer known = leaders.putIfAbsent(epoch, broker);
         if (known != null && known != broker) {

@@ -1,6 +1,6 @@
 /**
- * Several nodes on one thread with a time of their own, from a seed: what happens next, and what
- * comes first of what happens at once.
+ * Simulates several nodes on one thread in virtual time. A seed determines what happens next and
+ * the order of simultaneous events.
  */
 @NullMarked
 package io.taffrail.simulation.cluster;

@@ -15,9 +15,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that keeps exactly what it promises to keep. After {@link #crash}: bytes that were not
- * synced are there, torn or gone; names of a directory that was not synced are as after any of the
- * steps since. It can also be full, and fail a sync.
+ * A disk that provides only the durability that is guaranteed. After {@link #crash}, unsynced bytes
+ * are intact, torn or lost, and an unsynced directory is in any of its states since the last sync.
+ * The disk can also run out of space and fail a sync.
  */
 public class SimDisk implements Disk {
 
@@ -26,7 +26,7 @@ public class SimDisk implements Disk {
     private final RandomGenerator chance;
     private final TreeMap<Path, SimDirectory> directories = new TreeMap<>();
 
-    /** Removed, which a crash may undo. */
+    /** Removed directories, which a crash may restore. */
     private final TreeMap<Path, SimDirectory> removed = new TreeMap<>();
 
     private long capacityBytes = Long.MAX_VALUE;
@@ -40,7 +40,10 @@ public class SimDisk implements Disk {
         this.chance = chance;
     }
 
-    /** Loses power and comes back: open files are useless, and only what was synced is sure. */
+    /**
+     * Simulates a power loss: open files become invalid, and only synced data is guaranteed to
+     * survive.
+     */
     public void crash() {
         bootCount++;
         hasFailed = false;
@@ -50,7 +53,7 @@ public class SimDisk implements Disk {
         for (SimDirectory directory : directories.values()) {
             directory.crash(chance);
         }
-        // A directory is there only as long as its parent says so.
+        // A directory survives only if its parent still lists it.
         directories.keySet().removeIf(path -> !isReachable(path));
         for (SimDirectory directory : directories.values()) {
             for (SimInode inode : directory.files()) {
@@ -70,7 +73,8 @@ public class SimDisk implements Disk {
     }
 
     /**
-     * Fails that share of the operations that can need space, as a nearly full file system does.
+     * Fails the given percentage of the operations that can need space, as a nearly full file
+     * system does.
      */
     public void shortagePercent(int percent) {
         shortagePercent = percent;
@@ -86,12 +90,12 @@ public class SimDisk implements Disk {
         }
     }
 
-    /** How many bytes of an append are written. */
+    /** The number of bytes of an append that are written. */
     int fitting(int bytes) {
         return Math.clamp(freeBytes(), 0, bytes > 0 && isShort() ? chance.nextInt(bytes) : bytes);
     }
 
-    /** Lets that many syncs succeed and the next one fail. */
+    /** Fails the next sync after the given number of successful ones. */
     public void failSyncAfter(int count) {
         syncsUntilFailure = count;
     }
@@ -101,7 +105,7 @@ public class SimDisk implements Disk {
         return hasFailed;
     }
 
-    /** A snapshot of what processes see at this moment, on a disk where all of it is durable. */
+    /** Returns a disk on which everything that processes currently see is durable. */
     public SimDisk copy(RandomGenerator chanceOfCopy) {
         var copy = new SimDisk(chanceOfCopy);
         directories.forEach((path, directory) -> copy.directories.put(path, directory.copy()));
@@ -112,7 +116,7 @@ public class SimDisk implements Disk {
         clock = () -> timeMs;
     }
 
-    /** Files are written at the time that this tells, in milliseconds since the epoch. */
+    /** Sets the clock for modification times, in milliseconds since the epoch. */
     public void clock(LongSupplier ms) {
         clock = ms;
     }
@@ -139,7 +143,7 @@ public class SimDisk implements Disk {
         return capacityBytes == Long.MAX_VALUE ? Long.MAX_VALUE : capacityBytes - usedBytes();
     }
 
-    /** Makes the bytes of a file durable; a disk that lies overrides it. */
+    /** Makes the bytes of a file durable. Override it to simulate a disk that ignores syncs. */
     protected void syncFile(Path path, SimInode inode) throws IOException {
         if (syncsUntilFailure == 0) {
             inode.failSync();
@@ -151,7 +155,7 @@ public class SimDisk implements Disk {
         inode.sync();
     }
 
-    /** Flips one bit of a file that is not open, as rot does. */
+    /** Flips one bit of a file that is not open, to simulate bit rot. */
     public void flipBit(Path file, long position, int bit) throws IOException {
         SimInode inode = inodeOf(file);
         inode.content[(int) position] ^= (byte) (1 << bit);
@@ -243,7 +247,7 @@ public class SimDisk implements Disk {
         }
         SimDirectory moved = directories.remove(from);
         if (moved != null) {
-            // The bytes of a renamed directory move with it, whatever a crash makes of its name.
+            // The contents of a renamed directory move with it, even if a crash reverts its name.
             directories.put(to, moved);
             directoryOf(from).renameDirectory(nameOf(from), nameOf(to));
             return;
@@ -312,7 +316,7 @@ public class SimDisk implements Disk {
         return String.valueOf(path.getFileName());
     }
 
-    /** Every file, for tests that want to damage one. */
+    /** All files, for tests that damage one. */
     public List<Path> allFiles() {
         var all = new ArrayList<Path>();
         for (Map.Entry<Path, SimDirectory> each : directories.entrySet()) {

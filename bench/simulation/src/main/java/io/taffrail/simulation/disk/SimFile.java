@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** An open file of a {@link SimDisk}; a crash makes it useless, as it does a file descriptor. */
+/** An open file of a {@link SimDisk}. Like a file descriptor, it is invalid after a crash. */
 final class SimFile implements AppendFile {
 
     private final SimDisk disk;

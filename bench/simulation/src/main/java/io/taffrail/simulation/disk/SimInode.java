@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The bytes of one file, twice: as the process sees them, and as they would be found after a power
- * loss. In between lie the changes since the last sync, of which a crash keeps what chance decides.
+ * The content of one file, both as the process sees it and as last synced. A crash keeps a random
+ * part of the changes since the last sync.
  */
 final class SimInode {
 
@@ -21,7 +21,9 @@ final class SimInode {
     private byte[] durable = new byte[0];
     private final List<Change> unsynced = new ArrayList<>();
 
-    /** Bytes at a position, or a cut when the bytes are none and the position is the new size. */
+    /**
+     * A write at a position, or a truncation, which has no bytes and the new size as its position.
+     */
     private record Change(int position, byte[] bytes, boolean isCut) {}
 
     void write(byte[] bytes, int count) {
@@ -59,7 +61,7 @@ final class SimInode {
         unsynced.clear();
     }
 
-    /** What a failed sync does on Linux: the pages count as clean, and their bytes are lost. */
+    /** Fails a sync as Linux does: the dirty pages are marked clean, and their content is lost. */
     void failSync() {
         unsynced.clear();
         unsynced.add(new Change(size, new byte[0], true));
@@ -73,7 +75,7 @@ final class SimInode {
         unsynced.clear();
     }
 
-    /** A prefix of the changes, the last of them torn, with sectors of it that were not reached. */
+    /** Applies a prefix of the changes. The last one may be torn, with unwritten sectors. */
     private byte[] replay(RandomGenerator chance) {
         byte[] found = durable;
         int kept = chance.nextInt(unsynced.size() + 1);
@@ -107,7 +109,7 @@ final class SimInode {
         }
         byte[] after = applied(before, change);
         if (chance.nextInt(2) == 0) {
-            // The file has grown already, and the bytes have not come.
+            // The file size was updated, but the data was not written.
             Arrays.fill(after, change.position + count, after.length, (byte) 0);
             return after;
         }

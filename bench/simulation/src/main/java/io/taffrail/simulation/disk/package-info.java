@@ -1,6 +1,6 @@
 /**
- * A disk in memory that fails in the ways of real ones, from a seed. One thread uses it. It knows
- * {@code kernel.disk} and nothing else of the system.
+ * An in-memory disk with realistic, seeded failures. It is single-threaded and depends only on
+ * {@code kernel.disk}.
  */
 @NullMarked
 package io.taffrail.simulation.disk;

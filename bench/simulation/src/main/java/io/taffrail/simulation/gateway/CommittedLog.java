@@ -16,14 +16,14 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * The committed records of a log, by its markers alone: without the index of aborts or the read
- * cursor.
+ * Derives the committed records of a log from its transaction markers alone, without the aborted
+ * transaction index or the read cursor.
  */
 final class CommittedLog {
 
     private CommittedLog() {}
 
-    /** Records whose value is a number. */
+    /** Reads records whose value is a number. */
     static Map<Place, Long> of(int partition, LogView log) {
         return of(
                 partition,

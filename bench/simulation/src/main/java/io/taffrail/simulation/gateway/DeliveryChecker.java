@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks what one connection is sent: no purged record, and a turn for every partition. */
+/** Checks the records sent on one connection: none was purged, and no partition is starved. */
 final class DeliveryChecker {
-    /** Enough for the gateway to learn of a backlog. */
+    /** Long enough for the gateway to detect a backlog. */
     private static final long NOTICE_NS = 1_000 * SimDeployment.MS;
 
     private static final int CHUNKS_AHEAD_MAX = 4;
@@ -22,7 +22,8 @@ final class DeliveryChecker {
     private final Map<Subscription.Cursor, Backlog> backlogs = new HashMap<>();
 
     /**
-     * @param chunksAhead the ends of the chunks that each other partition has sent meanwhile
+     * @param chunksAhead the end offsets of the chunks that each other partition has sent in the
+     * meantime
      */
     private record Backlog(
             long position, long sinceNs, Map<TopicPartition, Set<Long>> chunksAhead) {}
@@ -41,7 +42,10 @@ final class DeliveryChecker {
         }
     }
 
-    /** Only without faults, since a partition whose leader is unreachable must lose its turn. */
+    /**
+     * Checked only in runs without faults, because a partition with an unreachable leader must be
+     * skipped.
+     */
     void checkTurns(FetchedChunk chunk, Subscription subscription) {
         if (run.hasFaults) {
             return;

@@ -14,9 +14,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Plain, keyed and transactional writes through two gateways to three brokers, from one seed, while
- * anything fails. Every acknowledged record is at its offset, none is stored twice or reported
- * missing, an invalid one fails alone, a resumed stream has no gap, and a table is linearizable.
+ * Simulates plain, keyed and transactional writes through two gateways to three brokers under
+ * faults, from one seed. Every acknowledged record is at its offset, none is stored twice or
+ * reported missing, an invalid record does not fail others, a resumed stream has no gap, and a
+ * table is linearizable.
  */
 public final class GatewaySimulation {
 

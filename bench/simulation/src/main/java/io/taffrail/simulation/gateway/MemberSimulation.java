@@ -32,12 +32,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sockets, event streams and REST consumers read a topic through the gateway's own code, from one
- * seed, while anything fails and the topic grows, is purged or is recreated. Reading speed, record
- * size, credit, buffers and the partition count vary by orders of magnitude. No record is skipped,
- * no commit passes an unconsumed record or moves back, no two members read a partition, and every
- * partition gets its turn and is read to its end. A client that keeps reading is not dropped, and a
- * new reader gets no purged record.
+ * Simulates WebSockets, event streams and REST consumers that read a topic through the production
+ * gateway code, from one seed, while faults are injected and the topic grows, is purged or is
+ * recreated. Reading speed, record size, credit, buffers and the partition count vary by orders of
+ * magnitude. No record is skipped, no commit passes an unconsumed record or moves back, no two
+ * members read the same partition, and every partition is read to its end without starvation. A
+ * client that keeps reading is not disconnected, and a new reader receives no purged record.
  */
 public final class MemberSimulation {
     static final String TOPIC = "orders";
@@ -54,7 +54,10 @@ public final class MemberSimulation {
     final boolean hasFaults;
     final boolean purges;
 
-    /** Long enough for the inactivity timeout, with clients that take up to 20 s for a record. */
+    /**
+     * Whether the run is long enough for the inactivity timeout, with clients that take up to 20 s
+     * per record.
+     */
     final boolean isLong;
 
     /**
@@ -77,17 +80,17 @@ public final class MemberSimulation {
 
     /** How the clients of a run consume. */
     public enum Mode {
-        /** Sockets that acknowledge, beside REST consumers. */
+        /** Sockets that acknowledge records, alongside REST consumers. */
         MANUAL,
         /**
          * Sockets and event streams whose records are committed when they are confirmed or written.
          */
         AUTOMATIC,
-        /** One event stream in a group, which returns with its last id. */
+        /** One event stream in a group, which reconnects with its last event id. */
         RESUMING,
-        /** Sockets that copy each record in a transaction, which must happen once. */
+        /** Sockets that copy each record in a transaction, exactly once. */
         TRANSACTIONAL,
-        /** One event stream without a group, which returns with its last id. */
+        /** One event stream without a group, which reconnects with its last event id. */
         WITHOUT_GROUP;
 
         public static Mode of(long seed) {
@@ -270,7 +273,7 @@ public final class MemberSimulation {
         return required.size();
     }
 
-    /** What has not happened yet, or nothing. */
+    /** Describes the first condition that is not met yet, or returns an empty string. */
     private String lacking() {
         for (int p = 0; p < partitions; p++) {
             PartitionView view = cluster.leader(TOPIC, p);
@@ -316,7 +319,7 @@ public final class MemberSimulation {
         return isFromEarliest ? new StartPosition.Earliest() : new StartPosition.Latest();
     }
 
-    /** A client has been told that it reads the partition from there. */
+    /** Records that a client has been told its start position in the partition. */
     void started(TopicPartition partition, ResumeToken position) {
         TopicImage topic = cluster.world.controllers().image().topic(TOPIC);
         if (topic != null && position.isOf(TOPIC, topic.id())) {
@@ -324,7 +327,7 @@ public final class MemberSimulation {
         }
     }
 
-    /** Whether a client misbehaves now; none does after the faults have ended. */
+    /** Whether a client misbehaves at this point. No client does after the faults have ended. */
     boolean happens(Random dice, double probability) {
         return !isCalm() && dice.nextDouble() < probability;
     }
@@ -338,8 +341,8 @@ public final class MemberSimulation {
     }
 
     /**
-     * Each connection has fetches of its own, since shared ones wake their readers in no fixed
-     * order.
+     * Each connection has its own fetches, because shared fetches wake their readers in a
+     * nondeterministic order.
      */
     GroupServices services(SimGateway gateway, GroupCalls calls) {
         var clock = new SimClock(cluster.scheduler);

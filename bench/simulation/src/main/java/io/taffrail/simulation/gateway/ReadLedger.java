@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What the members of a group were given and have committed. Every record has a value of its own.
+ * The records that the members of a group have received and committed. Every record has a unique
+ * value.
  */
 final class ReadLedger {
     private final SimScheduler scheduler;
@@ -45,7 +46,7 @@ final class ReadLedger {
         return nextValue++;
     }
 
-    /** A commit may pass this record from now on. */
+    /** Records that the value was consumed, after which a commit may pass it. */
     void consumed(long value) {
         consumedNs.putIfAbsent(value, scheduler.nowNs());
     }
@@ -74,7 +75,7 @@ final class ReadLedger {
     }
 
     /**
-     * The confirmed purges of a topic, by partition. A reader that connects now gets nothing below
+     * The confirmed purges of a topic, by partition. A new reader must receive no record below
      * them.
      */
     Map<Integer, Long> logStarts(UUID topicId) {
@@ -110,7 +111,7 @@ final class ReadLedger {
         of(replaced, partition).remove(member);
     }
 
-    /** A member that has kept its session must stop before the next one begins. */
+    /** A member that has kept its session must stop reading before the next owner starts. */
     void handed(SimSocket member, int partition) {
         if (of(replaced, partition).contains(member)) {
             scheduler.fail(new Violation("two members read partition %d", partition));
@@ -145,7 +146,7 @@ final class ReadLedger {
         return required;
     }
 
-    /** Every record was consumed, and before any commit passed it. */
+    /** Checks that every record was consumed before any commit passed it. */
     void check(UUID topicId, Map<Place, Long> required, boolean checksCommits) {
         required.forEach((place, value) -> {
             Long atNs = consumedNs.get(value);

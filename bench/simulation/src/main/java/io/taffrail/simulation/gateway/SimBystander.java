@@ -11,8 +11,9 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Another client that follows the topic, so that the gateway's cache is filled before a reader
- * connects. It stays blocked, because a shared fetch wakes its subscribers in no fixed order.
+ * A second client that follows the topic, so that the gateway's cache is filled before a reader
+ * connects. It stays blocked, because a shared fetch wakes its subscribers in a nondeterministic
+ * order.
  */
 final class SimBystander extends SimSink {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();

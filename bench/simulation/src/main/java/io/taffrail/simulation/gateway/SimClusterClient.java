@@ -18,7 +18,7 @@ import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -45,7 +45,7 @@ import java.util.function.Supplier;
 /** The requests of a gateway to brokers and coordinators, over the simulated network. */
 final class SimClusterClient implements PartitionWriter, PartitionReader, Transactions {
 
-    /** A long poll is a short wait and a fetch. */
+    /** A long poll is simulated as a short wait followed by a fetch. */
     private static final long POLL_NS = 20_000_000;
 
     private final SimWorld world;
@@ -108,12 +108,18 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                                 .thenAccept(respond));
     }
 
-    /** Delays the request that ends the next transaction with offsets, so that they stay open. */
+    /**
+     * Delays the request that ends the next transaction with offsets, so that the offsets stay
+     * pending.
+     */
     void delayNextEnd(long delayNs) {
         nextEndDelayNs = delayNs;
     }
 
-    /** Delays the next offsets of a transaction, so that their member may have left the group. */
+    /**
+     * Delays the next transactional offset commit, so that its member may have left the group by
+     * then.
+     */
     void delayNextOffsets(long delayNs) {
         nextOffsetsDelayNs = delayNs;
     }
@@ -196,10 +202,10 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
         int epoch = leaders.epochOf(partition);
         TopicImage topic = image.get().topic(partition.topic());
         if (topic == null) {
-            Rejection reason =
+            ErrorCode reason =
                     image.get().clusterId().isEmpty()
-                            ? Rejection.LEADER_NOT_AVAILABLE
-                            : Rejection.UNKNOWN_TOPIC_OR_PARTITION;
+                            ? ErrorCode.LEADER_NOT_AVAILABLE
+                            : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
             return CompletableFuture.completedFuture(Answer.refused(reason, "no such topic"));
         }
         return leaders.<Fetched>toLeader(
@@ -212,7 +218,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                                                     if (!found.id().topicId().equals(topic.id())) {
                                                         respond.accept(
                                                                 Answer.refused(
-                                                                        Rejection.UNKNOWN_TOPIC_ID,
+                                                                        ErrorCode.UNKNOWN_TOPIC_ID,
                                                                         "another topic"));
                                                     } else if (found.view() == null) {
                                                         found.open();
@@ -257,7 +263,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
         long end = end(view, isolation);
         try {
             if (!(view.log().readRecords(offset, maxBytes, end, true) instanceof LogSlice slice)) {
-                return Answer.refused(Rejection.OFFSET_OUT_OF_RANGE, "offset " + offset);
+                return Answer.refused(ErrorCode.OFFSET_OUT_OF_RANGE, "offset " + offset);
             }
             ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
             if (slice.file() != null) {
@@ -278,7 +284,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                             view.log().logStartOffset(),
                             end));
         } catch (IOException e) {
-            return Answer.refused(Rejection.KAFKA_STORAGE_ERROR, e.toString());
+            return Answer.refused(ErrorCode.KAFKA_STORAGE_ERROR, e.toString());
         }
     }
 
@@ -291,9 +297,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
         return offset(partition, timestampMs, Isolation.UNCOMMITTED);
     }
 
-    /**
-     * A run is far shorter than any retention, so every time that is asked for precedes the log.
-     */
+    /** A run is far shorter than any retention, so every requested timestamp precedes the log. */
     @Override
     public CompletableFuture<Answer<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation isolation) {
@@ -312,7 +316,7 @@ final class SimClusterClient implements PartitionWriter, PartitionReader, Transa
                                                 view.isSettled()
                                                         ? Answer.of(end(view, isolation))
                                                         : Answer.refused(
-                                                                Rejection.OFFSET_NOT_AVAILABLE,
+                                                                ErrorCode.OFFSET_NOT_AVAILABLE,
                                                                 "the leader is new"))));
     }
 }

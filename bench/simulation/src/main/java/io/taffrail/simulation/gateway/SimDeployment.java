@@ -97,7 +97,7 @@ final class SimDeployment {
                         new Random(random.nextLong())));
     }
 
-    /** Repeats the request, which is rejected while brokers are down. */
+    /** Retries the request, which is rejected while brokers are down. */
     void createTopic(String name, int count) {
         var settings =
                 Map.of(
@@ -146,7 +146,7 @@ final class SimDeployment {
         return gateway(SimCoordinators.FIRST_ID + random.nextInt(GATEWAYS));
     }
 
-    /** Causes faults at about that interval. */
+    /** Injects faults at roughly the given interval. */
     void strikeUntil(long endNs, long everyMs) {
         scheduler.after(
                 1 + random.nextLong(2 * everyMs * MS),
@@ -174,7 +174,7 @@ final class SimDeployment {
         }
     }
 
-    /** Runs until the faults have ended, and repairs what is left of them. */
+    /** Runs until the faults have ended, and then repairs their remaining effects. */
     void healAfter(long endNs) {
         await(
                 () -> "the end of the faults",

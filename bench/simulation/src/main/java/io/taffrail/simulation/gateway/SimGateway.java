@@ -21,7 +21,7 @@ import io.taffrail.gateway.transaction.TransactionLimits;
 import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -45,7 +45,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** The product's producers, assembled in one process of a gateway. */
+/** The production producers, assembled in one gateway process. */
 final class SimGateway implements ClusterMetadata, ClusterAdmin {
 
     private static final int BATCH_BYTES_MAX = 1 << 20;
@@ -64,7 +64,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     private long followedIndex;
 
     /**
-     * @param all the process that runs on the gateway with that id now
+     * @param all returns the current process of the gateway with a given id
      */
     SimGateway(
             SimWorld world,
@@ -81,7 +81,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
         var clock = new SimClock(world.scheduler());
         var loop = new SimLoop(process, 10_000);
         client = new SimClusterClient(world, coordinators, calls, link);
-        // Short enough to end within a fault, with the outcome of a batch unknown.
+        // Short enough to expire during a fault, which leaves the outcome of a batch unknown.
         int deliveryMs = 500 + random.nextInt(3_000);
         // The gateway accepts timestamps that the brokers reject.
         var settings = Map.of("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
@@ -180,7 +180,7 @@ final class SimGateway implements ClusterMetadata, ClusterAdmin {
     public CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly) {
         return CompletableFuture.completedFuture(
                 Answer.refused(
-                        Rejection.TOPIC_ALREADY_EXISTS, "the simulation creates all topics"));
+                        ErrorCode.TOPIC_ALREADY_EXISTS, "the simulation creates all topics"));
     }
 
     @Override

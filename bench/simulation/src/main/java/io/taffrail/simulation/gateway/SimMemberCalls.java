@@ -12,7 +12,7 @@ import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.CoordinatorShards;
@@ -30,7 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The requests of one member to its coordinator, which reports every commit to the ledger. */
+/** Sends one member's requests to its coordinator, and reports every commit to the ledger. */
 final class SimMemberCalls implements GroupCalls {
     private final SimCoordinators coordinators;
     private final SimGateway gateway;
@@ -48,7 +48,7 @@ final class SimMemberCalls implements GroupCalls {
         this.ledger = ledger;
     }
 
-    /** Whether the coordinator cannot have ended the member's session so far. */
+    /** Whether the member's session is certain not to have expired so far. */
     boolean hasKeptSession() {
         wasSilent |=
                 aliveAtNs >= 0
@@ -126,7 +126,7 @@ final class SimMemberCalls implements GroupCalls {
                                 response.heartbeatIntervalMs(),
                                 assignment == null ? null : assigned,
                                 topicIds))
-                : Answer.refused(Rejection.UNKNOWN_TOPIC_ID, unknown + " is not known here");
+                : Answer.refused(ErrorCode.UNKNOWN_TOPIC_ID, unknown + " is not known here");
     }
 
     @Override
@@ -154,7 +154,7 @@ final class SimMemberCalls implements GroupCalls {
                         UUID topicId = offset.topicId();
                         if (topicId == null || node.link().image().topic(topicId) == null) {
                             return CompletableFuture.completedFuture(
-                                    Answer.refused(Rejection.UNKNOWN_TOPIC_ID, "deleted"));
+                                    Answer.refused(ErrorCode.UNKNOWN_TOPIC_ID, "deleted"));
                         }
                     }
                     return node.groups()
@@ -188,7 +188,7 @@ final class SimMemberCalls implements GroupCalls {
                 null,
                 by.memberEpoch(),
                 -1,
-                Rejection.GROUP_ID_NOT_FOUND,
+                ErrorCode.GROUP_ID_NOT_FOUND,
                 offsets);
     }
 
@@ -211,7 +211,7 @@ final class SimMemberCalls implements GroupCalls {
                                 topic == null || node.link().image().topic(topic.id()) == null
                                         ? CompletableFuture.completedFuture(
                                                 Answer.refused(
-                                                        Rejection.UNKNOWN_TOPIC_ID, "deleted"))
+                                                        ErrorCode.UNKNOWN_TOPIC_ID, "deleted"))
                                         : node.groups().ask(new Fetch(group, null, -1, partitions)))
                 .thenApply(response -> response.flatMap(SimMemberCalls::stable));
     }
@@ -220,7 +220,7 @@ final class SimMemberCalls implements GroupCalls {
         Map<TopicPartition, Position> positions = new HashMap<>();
         for (Found found : all) {
             if (found.isOpen()) {
-                return Answer.refused(Rejection.UNSTABLE_OFFSET_COMMIT, "a transaction is open");
+                return Answer.refused(ErrorCode.UNSTABLE_OFFSET_COMMIT, "a transaction is open");
             }
             if (found.offset() != null) {
                 positions.put(found.partition(), new Position(found.offset().offset(), ""));
@@ -229,7 +229,7 @@ final class SimMemberCalls implements GroupCalls {
         return Answer.of(positions);
     }
 
-    /** Requests share a connection, so one that a later one has overtaken is lost. */
+    /** Requests share a connection, so a request that is overtaken by a later one is lost. */
     private <T> CompletableFuture<Answer<T>> ask(
             String group, Function<SimCoordinator.Life, CompletableFuture<Answer<T>>> request) {
         long number = ++sent;
@@ -240,7 +240,7 @@ final class SimMemberCalls implements GroupCalls {
                     if (number < arrived) {
                         respond.accept(
                                 Answer.refused(
-                                        Rejection.NETWORK_EXCEPTION, "the connection was closed"));
+                                        ErrorCode.NETWORK_EXCEPTION, "the connection was closed"));
                     } else {
                         arrived = number;
                         request.apply(node).thenAccept(respond);

@@ -6,7 +6,10 @@ import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.kernel.fault.Rejected;
 import io.taffrail.simulation.cluster.Violation;
 
-/** The events that no simulated client reacts to, and those that none may receive. */
+/**
+ * A sink that ignores the events that no simulated client handles, and fails on those that none may
+ * receive.
+ */
 abstract class SimSink implements RecordSink {
     @Override
     public void moved(Subscription resume) {}

@@ -59,7 +59,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
     /** Either a message or a ping. */
     private record Frame(@Nullable Message message, ReadWindow.@Nullable Ping ping, int bytes) {}
 
-    /** What a client receives; it may resume at the position. */
+    /** A message to the client, which may resume at its position. */
     sealed interface Message {
         ResumeToken position();
 
@@ -123,7 +123,9 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
         written.forEach(this::onWritten);
     }
 
-    /** Without pongs, automatic commits promise no more than that a record was written. */
+    /**
+     * Without pongs, automatic commits guarantee only that a record was written to the connection.
+     */
     private void onWritten(Frame frame) {
         if (isUnconfirmed
                 && run.mode == MemberSimulation.Mode.AUTOMATIC
@@ -182,7 +184,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
         return next;
     }
 
-    /** What the gateway has not written by now is lost. */
+    /** Closes the connection. Frames that the gateway has not written are lost. */
     void close() {
         isOpen = false;
     }
@@ -198,7 +200,7 @@ final class SimSocket extends SimSink implements GroupSubscription.Notices {
         send(new Message.Assigned(partitions, position), 0);
     }
 
-    /** The first id of a stream without a group. */
+    /** Sends the first event id of a stream without a group. */
     void opened(ResumeToken start) {
         send(new Message.Assigned(start.nextOffsets().keySet(), start), 0);
     }

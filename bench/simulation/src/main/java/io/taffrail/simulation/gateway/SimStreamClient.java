@@ -232,7 +232,7 @@ final class SimStreamClient {
             return run.happens(random, run.isLong ? probability / 50 : probability);
         }
 
-        /** The gateway notices late, and writes into the network until then. */
+        /** The gateway detects the disconnect late, and keeps writing until then. */
         void disconnect() {
             gateway.process.after(
                     random.nextInt(random.nextBoolean() ? 1_500 : 1) * MS,
@@ -272,13 +272,16 @@ final class SimStreamClient {
             if (run.seeks && run.happens(random, 0.02)) {
                 gateway.process.run(() -> joined.seek(Map.of(record.partition(), earlier)));
             }
-            // An acknowledgement that was left out is made up for in the end.
+            // Skipped acknowledgements are sent once the faults have ended.
             run.whenCalm(() ->
                     gateway.process.run(
                             () -> joined.acknowledge(Map.of(record.partition(), record.offset()))));
         }
 
-        /** Copies the record. After an error it reconnects, to continue at the committed offset. */
+        /**
+         * Copies the record. After an error, the client reconnects to continue at the committed
+         * offset.
+         */
         void transact(GroupSubscription joined, Message.Received record) {
             Map<TopicPartition, Long> next = Map.of(record.partition(), record.offset() + 1);
             var write =

@@ -41,7 +41,7 @@ final class SimTableClient {
     private static final long MS = 1_000_000;
     private static final long RESPONSE_MS = 4_000;
 
-    /** As an int, the second key has the bytes of the first. */
+    /** Encoded as an int, the second key has the same bytes as the first has as text. */
     private static final List<String> CONTENDED = List.of("1234", "825373492");
 
     /** Enough to make an index grow. */

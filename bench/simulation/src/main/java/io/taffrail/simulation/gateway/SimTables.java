@@ -14,7 +14,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.table.OpenTransactions;
 import io.taffrail.gateway.table.TableReader;
 import io.taffrail.gateway.table.Tables;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.wire.AppendCondition;
@@ -28,14 +28,14 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** The product's tables and conditional writes, assembled in one process of a gateway. */
+/** The production tables and conditional writes, assembled in one gateway process. */
 final class SimTables implements Scheduler, ConditionalWriter {
 
     private static final long MS = 1_000_000;
     private static final int BYTES_MAX = 1 << 20;
     private static final int FOLLOWERS_WAIT_MS = 1_000;
 
-    /** Less than an index needs once it grows, so that it moves to a file. */
+    /** Less than a grown index needs, so that the index moves to a file. */
     private static final int HEAP_BYTES = 500;
 
     final TableReader reader;
@@ -102,7 +102,7 @@ final class SimTables implements Scheduler, ConditionalWriter {
     }
 
     private static Answer<AppendOutcome> outcome(AppendIfResponse response) {
-        Rejection error = ErrorTable.rejection(response.errorCode());
+        ErrorCode error = ErrorTable.rejection(response.errorCode());
         return error == null
                 ? Answer.of(response.outcome())
                 : Answer.refused(error, String.valueOf(response.message()));

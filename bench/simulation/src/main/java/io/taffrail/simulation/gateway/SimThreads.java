@@ -31,7 +31,7 @@ final class SimThreads implements AutoCloseable {
         this.scheduler = scheduler;
     }
 
-    /** Threads that pause and end with the process. */
+    /** Returns threads that pause and exit with the process. */
     Sleeper of(SimProcess process) {
         return new Sleeper() {
             @Override
@@ -54,7 +54,7 @@ final class SimThreads implements AutoCloseable {
         };
     }
 
-    /** The same result, whose {@code join} and that of its dependents wait in virtual time. */
+    /** Wraps the future so that {@code join} waits in virtual time, also on dependent futures. */
     <T> CompletableFuture<T> joinable(SimProcess process, CompletableFuture<T> future) {
         var result = new Joinable<T>(process);
         future.thenAccept(result::complete);

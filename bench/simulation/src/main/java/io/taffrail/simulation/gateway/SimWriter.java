@@ -10,7 +10,7 @@ import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.simulation.cluster.SimClock;
 import io.taffrail.simulation.cluster.Violation;
@@ -59,7 +59,7 @@ final class SimWriter {
         later(this::next);
     }
 
-    /** Begins no further write. One with a key is still retried until it succeeds. */
+    /** Stops starting writes. A keyed write is still retried until it succeeds. */
     void stop() {
         isStopped = true;
     }
@@ -132,7 +132,7 @@ final class SimWriter {
     }
 
     private void onFailed(Write write, List<NewRecord> records, Rejected why) {
-        if (kind != Kind.INVALID && why.reason() == Rejection.INVALID_TIMESTAMP) {
+        if (kind != Kind.INVALID && why.reason() == ErrorCode.INVALID_TIMESTAMP) {
             throw new Violation("the valid write %s failed: %s", write.values, why);
         }
         if (kind == Kind.KEYED) {
@@ -142,7 +142,7 @@ final class SimWriter {
         }
     }
 
-    /** Also much later, when the leader may have restarted or changed. */
+    /** The read is sometimes much later, when the leader may have restarted or changed. */
     private void readBack(long value, int partition, long offset) {
         var at = new TopicPartition(GatewaySimulation.TOPIC, partition);
         Function<SimGateway, CompletableFuture<Answer<Read>>> read =

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operations on a table, and the check that they are linearizable. The log gives the order of
- * each key's writes, so the check only has to find a moment for each write that all operations
- * agree with.
+ * each key's writes, so the check only has to find a linearization point for each write that is
+ * consistent with all operations.
  */
 final class TableHistory {
 
-    /** In place of the id of a write: the key has no record. */
+    /** Used in place of a write id when the key has no record. */
     static final long ABSENT = -1;
 
     private final List<Operation> operations = new ArrayList<>();
@@ -118,7 +118,7 @@ final class TableHistory {
         private final List<Operation> writes;
         private final List<Long> states = new ArrayList<>(List.of(ABSENT));
 
-        /** The earliest moment at which each state can have begun. */
+        /** The earliest possible start time of each state. */
         private final long[] beginNs;
 
         Register(List<Operation> writes) {
@@ -148,7 +148,8 @@ final class TableHistory {
                     lastsUntil(states.indexOf(read.seen), read);
                 }
             }
-            // Several states may be absent. The latest one that fits delays the fewest writes.
+            // Several states may be absent. Choosing the latest possible one delays the fewest
+            // writes.
             absent.sort(Comparator.comparingLong(read -> read.endNs));
             for (Operation read : absent) {
                 int state = states.size() - 1;

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** What clients sent and were told, checked against the committed records at the end of a run. */
+/**
+ * The clients' writes and their responses, checked against the committed records at the end of a
+ * run.
+ */
 final class WriteLedger {
 
     private final List<Write> writes = new ArrayList<>();
@@ -22,7 +25,7 @@ final class WriteLedger {
         KEYED
     }
 
-    /** One request. Each of its records has a value of its own. */
+    /** One request. Each of its records has a unique value. */
     static final class Write {
         final Kind kind;
         final List<Long> values;

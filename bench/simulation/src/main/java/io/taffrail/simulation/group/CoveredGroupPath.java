@@ -1,30 +1,30 @@
 package io.taffrail.simulation.group;
 
-/** Paths that a run can take; a swarm that misses one tests less than it seems to. */
+/** Code paths that the runs of a swarm test must cover between them. */
 public enum CoveredGroupPath {
     COMMITTED,
     FETCHED,
     ASSIGNED,
     REVOKED,
-    /** A member was thrown out and lost what it had. */
+    /** A member was removed from the group and lost its partitions. */
     LOST,
-    /** A commit was refused because its member had been overtaken. */
+    /** A commit was rejected because its member was stale. */
     COMMIT_REFUSED,
     MOVED,
     LEADER_CHANGED,
     GATEWAY_CRASHED,
     GATEWAY_PAUSED,
-    /** A gateway that lives was taken for dead, and its streams went with it. */
+    /** A live gateway was fenced, which removed its streams from the group. */
     GATEWAY_FENCED,
-    /** A gateway died together with streams of its own. */
+    /** A gateway crashed while it had streams. */
     STREAMS_CRASHED,
     MEMBER_CRASHED,
     MEMBER_PAUSED,
     MEMBER_LEFT,
-    /** A member of the classic protocol is in a generation. */
+    /** A classic member joined a generation. */
     JOINED_CLASSIC,
-    /** A classic group with members became one of KIP-848. */
+    /** A non-empty classic group was upgraded to the KIP-848 protocol. */
     UPGRADED,
-    /** A group in which only classic members were left became a classic one. */
+    /** A group with only classic members left was downgraded to the classic protocol. */
     DOWNGRADED
 }

@@ -15,16 +15,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the number that a group's commits are fenced by, which is a generation in one protocol
- * and an epoch in the other. It never goes back while the group has members, also when they change
- * the protocol. One generation has one assignment, in which each partition has one member.
+ * Checks the number that fences a group's commits: the generation in the classic protocol, and the
+ * epoch in KIP-848. It never decreases while the group has members, even across a protocol change.
+ * Each generation has one assignment, in which each partition has one owner.
  */
 final class GenerationChecker {
 
     private final Consumer<CoveredGroupPath> marks;
     private int number;
     private @Nullable Snapshot classic;
-    // Members that go by an ordinary departure are followed by another epoch.
+    // A normal departure of members is followed by another epoch.
     private boolean hasLostMembers;
 
     GenerationChecker(Consumer<CoveredGroupPath> marks) {

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the log and the members, and knows what may not be: a partition with two owners, an
- * offset that goes back, a batch of a gateway that is not the owner, an answer that is not true.
+ * Observes the log and the members, and reports a partition with two owners, an offset that
+ * decreases, a batch from a gateway that is not the owner, or an incorrect response.
  */
 final class GroupChecker {
 
@@ -31,7 +31,7 @@ final class GroupChecker {
     private @Nullable Throwable violation;
     private final GenerationChecker generations = new GenerationChecker(this::mark);
 
-    /** What a future's callback throws would be lost in the future. */
+    /** Captures an exception from a callback, which the future would otherwise swallow. */
     CompletableFuture<?> watch(CompletableFuture<?> done) {
         return done.whenComplete((_, failure) -> {
             if (failure != null && violation == null) {
@@ -40,7 +40,7 @@ final class GroupChecker {
         });
     }
 
-    /** Throws what a member has found. */
+    /** Rethrows a failure from a member's callback. */
     void check() {
         if (violation instanceof Error error) {
             throw error;
@@ -58,7 +58,7 @@ final class GroupChecker {
         return marks;
     }
 
-    /** The controller gave the shard to that gateway. */
+    /** Records that the controller assigned the coordinator partition to the gateway. */
     void onGiven(int gateway, int epoch) {
         ownerOfEpoch.put(epoch, gateway);
     }
@@ -116,12 +116,14 @@ final class GroupChecker {
         });
     }
 
-    /** The committed offset of a partition at the moment of a request. */
+    /**
+     * The current position in the partition's commit history, which marks when a request is sent.
+     */
     int moment(int partition) {
         return offsets(partition).size();
     }
 
-    /** A commit was acknowledged that was sent at that moment. */
+    /** Checks an acknowledged commit that was sent at the given position in the history. */
     void onCommitAcknowledged(int partition, long offset, int sentAt) {
         List<Long> offsets = offsets(partition);
         if (!offsets.subList(sentAt - 1, offsets.size()).contains(offset)) {
@@ -132,7 +134,7 @@ final class GroupChecker {
         mark(CoveredGroupPath.COMMITTED);
     }
 
-    /** A member that asked at that moment got this offset. */
+    /** Checks a fetched offset that was requested at the given position in the history. */
     void onFetched(int partition, @Nullable Long offset, int askedAt) {
         List<Long> offsets = offsets(partition);
         long told = offset == null ? NOTHING : offset;

@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GatewayLife;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.simulation.cluster.SimNetwork;
 import io.taffrail.simulation.cluster.SimScheduler;
 import io.taffrail.simulation.cluster.Violation;
@@ -19,9 +19,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One shard on three gateways in virtual time, from one seed: members come, go, pause and die, the
- * shard changes hands, gateways crash with their streams, sleep or are taken for dead, messages are
- * late or lost. Then everything heals, and each partition must have one owner again.
+ * Simulates one coordinator partition on three gateways in virtual time, from one seed. Members
+ * join, leave, pause and crash; the coordinator moves; gateways crash with their streams, pause or
+ * are fenced; messages are delayed or lost. After the faults end, each partition must have one
+ * owner again.
  */
 public final class GroupSimulation {
 
@@ -88,7 +89,7 @@ public final class GroupSimulation {
         observer.start();
     }
 
-    /** The paths that were taken, and how often. */
+    /** Runs the simulation and returns how often each path was covered. */
     public Map<CoveredGroupPath, Integer> run() {
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
             addMember();
@@ -151,7 +152,10 @@ public final class GroupSimulation {
         }
     }
 
-    /** The owner loses the controllers and is replaced, while clients keep their connections. */
+    /**
+     * Isolates the owner from the controllers and replaces it, while clients keep their
+     * connections.
+     */
     private void isolate(SimGateway gateway) {
         if (gateway.isIsolated()) {
             return;
@@ -167,7 +171,8 @@ public final class GroupSimulation {
                 () -> give(FIRST_GATEWAY + (gateway.id() - FIRST_GATEWAY + 1) % GATEWAYS));
         long endNs = scheduler.nowNs() + ISOLATION_MS * MS;
         var process = gateway.process();
-        // The first request makes it check its epoch; the second follows the check's timeout.
+        // The first request triggers an epoch check. The second is sent after that check has timed
+        // out.
         process.after(
                 4_000 * MS,
                 () ->
@@ -207,7 +212,7 @@ public final class GroupSimulation {
                                             _ -> true,
                                             why ->
                                                     why.reason()
-                                                            == Rejection
+                                                            == ErrorCode
                                                                     .COORDINATOR_LOAD_IN_PROGRESS);
                             if (keepsClient && scheduler.nowNs() < endNs) {
                                 throw new Violation(
@@ -236,7 +241,7 @@ public final class GroupSimulation {
         }
     }
 
-    /** Its streams die with it, and what it is from now on is another life. */
+    /** Kills the gateway's streams and registers a new incarnation. */
     private void restart(int index) {
         GatewayLife before = lives.get(index);
         for (SimConsumer member : living()) {
@@ -253,7 +258,7 @@ public final class GroupSimulation {
         gateways.get(index).registered(lives.get(index));
     }
 
-    /** The controllers get no heartbeat from it for a while, although it runs. */
+    /** Fences a running gateway for a while, as if its heartbeats were lost. */
     private void fence(GatewayLife life) {
         if (fenced.add(life)) {
             checker.mark(CoveredGroupPath.GATEWAY_FENCED);
@@ -277,7 +282,8 @@ public final class GroupSimulation {
         if (gateway.id() == owner && random.nextBoolean()) {
             give(FIRST_GATEWAY + random.nextInt(GATEWAYS));
             if (random.nextBoolean()) {
-                // It wakes as the owner again, with what it was sent before in its sockets.
+                // The gateway resumes as the owner again, with earlier requests still in its
+                // sockets.
                 scheduler.after(random.nextLong(pauseNs), () -> give(gateway.id()));
             }
         }
@@ -286,7 +292,7 @@ public final class GroupSimulation {
     private void addMember() {
         if (living().size() < MEMBERS_MAX) {
             if (random.nextInt(3) == 0) {
-                // New clients get another protocol, as in a rolling migration.
+                // New clients use a different protocol, as in a rolling migration.
                 classicPercent = random.nextInt(101);
             }
             SimConsumer member = newMember(random.nextInt(100) < classicPercent);
@@ -359,12 +365,12 @@ public final class GroupSimulation {
         gateways.forEach(gateway -> gateway.process().resume());
         living().forEach(member -> member.process().resume());
         if (living().isEmpty()) {
-            // All were streams of gateways that crashed.
+            // All members were streams of gateways that crashed.
             addMember();
         }
     }
 
-    /** Every partition has one owner, and the running members have equal shares. */
+    /** Whether every partition has one owner, and the running members have equal shares. */
     private boolean isAtRest() {
         Set<TopicPartition> all = new HashSet<>();
         int count = 0;

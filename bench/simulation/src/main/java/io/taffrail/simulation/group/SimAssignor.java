@@ -19,9 +19,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** What consumers of the classic protocol tell each other, and how their leader assigns. */
+/**
+ * The client-side assignors of the classic protocol, with their subscription and assignment
+ * encoding.
+ */
 enum SimAssignor {
-    /** All members give up all partitions before each generation. */
+    /** All members revoke all partitions before each generation. */
     EAGER("range"),
     /** A partition moves to another member only in the generation after its revocation. */
     COOPERATIVE("cooperative-sticky");
@@ -57,7 +60,7 @@ enum SimAssignor {
         return new OpaqueBytes(written);
     }
 
-    /** By member, in turn. */
+    /** Assigns partitions round-robin, and returns the assignments by member id. */
     Map<String, OpaqueBytes> assign(List<Participant> members, MetadataImage image) {
         List<String> ids = members.stream().map(Participant::memberId).sorted().toList();
         Map<String, List<Integer>> given = new HashMap<>();

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A member of the classic protocol, as Kafka's consumers behave. */
+/** A member of the classic protocol that behaves like Kafka's consumer. */
 final class SimClassicMember implements SimConsumer {
 
     private static final long MS = 1_000_000;
@@ -46,7 +46,7 @@ final class SimClassicMember implements SimConsumer {
     private MetadataImage image = MetadataImage.EMPTY;
     private String memberId = "";
     private int generation = NONE;
-    // Rises with each attempt to join; answers to an earlier one are not for this one any more.
+    // Incremented for each join attempt. Responses to earlier attempts are ignored.
     private int round;
     private boolean isIn;
 
@@ -147,7 +147,7 @@ final class SimClassicMember implements SimConsumer {
         }
     }
 
-    /** What it read may be another's. */
+    /** Rejoins from scratch, because another member may own its partitions. */
     private void begin(String id) {
         isIn = false;
         round++;

@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * A connection from a client to one life of a gateway. The client sends its first real request
- * after the answer to ApiVersions. Either side may close the connection; requests that are in
- * flight when the client closes it may still be read.
+ * A connection from a client to one incarnation of a gateway. The client sends its first real
+ * request after the ApiVersions response. Either side may close the connection. The gateway may
+ * still read requests that were in flight when the client closed it.
  */
 final class SimConnection {
 
@@ -49,7 +49,7 @@ final class SimConnection {
                 });
     }
 
-    /** Whether it is of use to a client that wants that gateway, as far as it knows. */
+    /** Whether the client considers the connection open to that gateway. */
     boolean isOpenTo(SimGateway wanted) {
         return !isGivenUp && wanted == gateway && life == gateway.process();
     }
@@ -58,7 +58,7 @@ final class SimConnection {
         return acceptedNs;
     }
 
-    /** Brings a request to the gateway; it runs there. */
+    /** Sends a request, which runs in the gateway. */
     void send(Runnable request) {
         if (isReady) {
             deliver(request);
@@ -79,17 +79,20 @@ final class SimConnection {
                 });
     }
 
-    /** Brings an answer to the client; it runs there. */
+    /** Sends a response, which runs in the client. */
     void answer(Runnable answer) {
         network.send(gateway.id(), from, client, answer);
     }
 
-    /** The gateway reads no further requests; the client learns of it with the answer. */
+    /** The gateway stops reading requests. The client detects this from the response. */
     void closeByGateway() {
         isClosedByGateway = true;
     }
 
-    /** The client has waited in vain, was told that it is closed, or has gone elsewhere. */
+    /**
+     * The client abandons the connection after a timeout, a close by the gateway or a change of
+     * coordinator.
+     */
     void giveUp() {
         isGivenUp = true;
         waiting.clear();

@@ -6,7 +6,7 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimProcess;
 import java.util.Set;
 
-/** A member of the group, in whichever protocol. */
+/** A group member of either protocol. */
 interface SimConsumer {
 
     void learn(MetadataImage news);
@@ -15,14 +15,14 @@ interface SimConsumer {
 
     SimProcess process();
 
-    /** Whether it is a stream of that gateway, and ends with it. */
+    /** Whether the member is a stream of that gateway incarnation, and ends with it. */
     default boolean livesOn(GatewayLife life) {
         return false;
     }
 
-    /** What it reads. */
+    /** The partitions that the member reads. */
     Set<TopicPartition> owned();
 
-    /** Leaves as a well-behaved client does: commits, then says so. */
+    /** Commits and then leaves the group, as a well-behaved client does. */
     void leave();
 }

@@ -21,10 +21,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** A gateway that may own the shard: the real runtime, in one life after another. */
+/**
+ * A gateway that may own the coordinator partition. Each incarnation runs the production runtime.
+ */
 final class SimGateway {
 
-    /** Sessions short enough to end within a run. */
+    /** Sessions are short enough to expire within a run. */
     private static final GroupSettings SETTINGS = impatient(GroupSettings.DEFAULT);
 
     private final int id;
@@ -106,9 +108,7 @@ final class SimGateway {
         return process;
     }
 
-    /**
-     * A paused gateway gets only the latest state, so it may miss owners of the shard in between.
-     */
+    /** A paused gateway receives only the latest image, so it may miss intermediate owners. */
     void learn(MetadataImage news) {
         newest = news;
         process.run(() -> {
@@ -119,7 +119,7 @@ final class SimGateway {
         });
     }
 
-    /** Whether it receives no metadata. */
+    /** Whether the gateway receives no metadata. */
     boolean isIsolated() {
         return isIsolated;
     }
@@ -129,12 +129,12 @@ final class SimGateway {
         learn(newest);
     }
 
-    /** The controllers let this run of it take part. */
+    /** Records that the controllers have registered this incarnation. */
     void registered(GatewayLife life) {
         nodeEpoch = life.epoch();
     }
 
-    /** Starts again without any state, and gets the metadata of the cluster at once. */
+    /** Restarts without any state, and receives the cluster metadata immediately. */
     void crash() {
         process.kill();
         nodeEpoch = -1;

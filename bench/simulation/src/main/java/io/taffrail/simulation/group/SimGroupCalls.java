@@ -12,7 +12,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.simulation.cluster.SimNetwork;
 import io.taffrail.simulation.cluster.SimProcess;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A member's way to the gateway that coordinates its group, as far as it knows. */
+/** Sends a member's requests to the gateway that its metadata lists as the group's coordinator. */
 final class SimGroupCalls implements GroupCalls {
 
     private static final long MS = 1_000_000;
@@ -125,13 +125,13 @@ final class SimGroupCalls implements GroupCalls {
                         null,
                         memberEpoch,
                         -1,
-                        Rejection.GROUP_ID_NOT_FOUND,
+                        ErrorCode.GROUP_ID_NOT_FOUND,
                         offsets);
         return ask(TIMEOUT_MS, (gateway, connection) -> commit(commit, gateway, connection))
                 .thenApply(SimGroupCalls::committed);
     }
 
-    /** As the handler of commits does it: one that is refused for good ends its connection. */
+    /** As in the commit handler, a NOT_COORDINATOR error closes the connection. */
     private static CompletableFuture<Answer<Results>> commit(
             Commit commit, SimGateway gateway, SimConnection connection) {
         return gateway.askInOrder(commit, connection.acceptedNs())
@@ -144,7 +144,7 @@ final class SimGroupCalls implements GroupCalls {
 
     private static boolean isOfAnother(Answer<?> answer) {
         return answer instanceof Answer.Refused<?> refused
-                && refused.rejected().reason() == Rejection.NOT_COORDINATOR;
+                && refused.rejected().reason() == ErrorCode.NOT_COORDINATOR;
     }
 
     private static Answer<Committed> committed(Answer<Results> answer) {
@@ -181,7 +181,7 @@ final class SimGroupCalls implements GroupCalls {
     }
 
     /**
-     * @param timeoutMs after which the member gives the answer up, and the connection with it
+     * @param timeoutMs the time after which the member abandons the request and the connection
      */
     <R> CompletableFuture<Answer<R>> ask(GroupRequest<R> request, long timeoutMs) {
         return ask(timeoutMs, (gateway, _) -> gateway.ask(request));
@@ -197,7 +197,7 @@ final class SimGroupCalls implements GroupCalls {
         if (gateway == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.COORDINATOR_NOT_AVAILABLE, "the group has no coordinator"));
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE, "the group has no coordinator"));
         }
         SimConnection connection = connect(gateway);
         connection.send(() ->
@@ -214,13 +214,13 @@ final class SimGroupCalls implements GroupCalls {
                 () -> {
                     if (!answer.isDone()) {
                         connection.giveUp();
-                        answer.complete(Answer.refused(Rejection.NETWORK_EXCEPTION, "no answer"));
+                        answer.complete(Answer.refused(ErrorCode.NETWORK_EXCEPTION, "no answer"));
                     }
                 });
         return answer;
     }
 
-    /** Closes the connection to the old coordinator when there is another one. */
+    /** Closes the connection to the previous coordinator if the coordinator has changed. */
     private SimConnection connect(SimGateway gateway) {
         SimConnection known = last;
         if (known != null) {

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A member of KIP-848, such as sockets and streams are: that of the gateway itself. */
+/** The gateway's own KIP-848 member, as used by sockets and streams. */
 final class SimMember implements SimConsumer, GroupMember.Listener {
 
     static final String GROUP = "g";
@@ -29,7 +29,7 @@ final class SimMember implements SimConsumer, GroupMember.Listener {
     private MetadataImage image = MetadataImage.EMPTY;
 
     /**
-     * @param home the life of a gateway whose stream it is, or null for a client by itself
+     * @param home the gateway incarnation that hosts the stream, or null for a standalone client
      */
     SimMember(
             int address,

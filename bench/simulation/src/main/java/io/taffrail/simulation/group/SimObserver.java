@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client outside of the group that reads its committed offsets again and again, as {@code
- * kafka-consumer-groups} does. It names no epoch that a coordinator could refuse, and may ask one
- * that has lost the group without knowing it.
+ * A client outside the group that repeatedly fetches its committed offsets, as {@code
+ * kafka-consumer-groups} does. It sends no epoch that a coordinator could reject, and may query a
+ * deposed coordinator that has not yet detected the change.
  */
 final class SimObserver {
 

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * The controller, as far as shards go: it gives the one shard to a gateway, under a new epoch, and
- * each node learns of it at a different time, in order.
+ * The controller's assignment of coordinator partitions. It assigns the only one to a gateway in a
+ * new epoch. Each node receives the changes in order, but at different times.
  */
 final class SimOwnership {
 
@@ -80,7 +80,7 @@ final class SimOwnership {
         follower.tell(image);
     }
 
-    /** How late nodes may learn of the next changes. */
+    /** Sets the maximum delay with which nodes receive subsequent changes. */
     void slowness(long ms) {
         slownessMs = ms;
     }
@@ -89,7 +89,10 @@ final class SimOwnership {
         return Objects.requireNonNull(image.partition(SHARDS, 0));
     }
 
-    /** Gives the shard away; to its owner again, as when the partition's leader has changed. */
+    /**
+     * Assigns the coordinator partition. Assigning it to its current owner simulates a leader
+     * change.
+     */
     int give(int gateway) {
         PartitionImage now = shard(image).withCoordinator(gateway);
         apply(
@@ -100,7 +103,7 @@ final class SimOwnership {
         return now.leaderEpoch();
     }
 
-    /** A gateway begins a life; the one before is over. */
+    /** Registers a new incarnation of a gateway, which replaces the previous one. */
     GatewayLife register(int gateway) {
         long epoch = image.appliedIndex() + 1;
         apply(

@@ -16,7 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** What a member does with its partitions: goes on from what was committed, and commits. */
+/**
+ * A member's consumption: it resumes each partition at the committed offset, advances and commits.
+ */
 final class SimReading {
 
     private static final long MS = 1_000_000;
@@ -31,8 +33,8 @@ final class SimReading {
     private final Set<TopicPartition> owned = new HashSet<>();
 
     /**
-     * @param memberId to commit with
-     * @param epoch to commit with: that of the member, or its generation
+     * @param memberId the member id to commit with
+     * @param epoch the member epoch or generation to commit with
      */
     SimReading(
             GroupCalls calls,
@@ -88,7 +90,7 @@ final class SimReading {
                         }));
     }
 
-    /** These are read from now on. */
+    /** Starts reading the partitions. */
     void take(Set<TopicPartition> partitions) {
         checker.mark(CoveredGroupPath.ASSIGNED);
         owned.addAll(partitions);
@@ -120,7 +122,7 @@ final class SimReading {
         }
     }
 
-    /** Nothing of these is read any more; completes when what was read is committed, or cannot. */
+    /** Stops reading the partitions. Completes when their commits have succeeded or failed. */
     CompletableFuture<?> letGo(Set<TopicPartition> partitions) {
         checker.mark(CoveredGroupPath.REVOKED);
         var committed = new ArrayList<CompletableFuture<?>>();
@@ -133,7 +135,7 @@ final class SimReading {
         return CompletableFuture.allOf(committed.toArray(CompletableFuture<?>[]::new));
     }
 
-    /** These may be another's by now. */
+    /** Drops the partitions without committing, because another member may already own them. */
     void lose(Set<TopicPartition> partitions) {
         checker.mark(CoveredGroupPath.LOST);
         new ArrayList<>(partitions)

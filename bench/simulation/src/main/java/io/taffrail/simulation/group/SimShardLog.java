@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -25,9 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 
 /**
- * The partition that a shard is kept in, as its leading broker shows it: it takes batches of its
- * own epoch only, and each sequence once. It learns of a new epoch later than the controller, and a
- * request may reach it long after its sender gave up.
+ * The log of a coordinator partition, as served by its leader. It accepts only batches of the
+ * current epoch, and each sequence number once. It receives a new epoch later than the controller,
+ * and a request may arrive long after its sender has timed out.
  */
 final class SimShardLog {
 
@@ -61,21 +61,20 @@ final class SimShardLog {
         stalledUntilNs.put(gateway, scheduler.nowNs() + durationNs);
     }
 
-    /** The broker learns of the epoch. */
+    /** Advances the broker's leader epoch. */
     void learn(int newEpoch) {
         epoch = Math.max(epoch, newEpoch);
     }
 
     /**
-     * The log as one gateway reaches it.
-     *
-     * @param knownEpoch of the gateway's image
+     * Returns one gateway's client for the log.
+     * @param knownEpoch the leader epoch in the gateway's image
      */
     View viewOf(int gateway, SimProcess process, IntSupplier knownEpoch) {
         return new View(gateway, process, knownEpoch);
     }
 
-    /** What the real client does: a request, an answer, and a time after which there is none. */
+    /** Behaves like the real client: each request gets a response or times out. */
     final class View implements PartitionWriter, PartitionReader {
         private final int gateway;
         private final SimProcess process;
@@ -92,7 +91,7 @@ final class SimShardLog {
                 TopicPartition partition, ByteBuffer batch, Acks acks, int timeoutMs) {
             ByteBuffer sent = ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
             if (random.nextInt(20) == 0) {
-                // A connection that was given up may still hold the request.
+                // An abandoned connection may still deliver the request.
                 scheduler.after(random.nextLong(3_000 * MS), () -> append(gateway, sent));
             }
             return ask(() -> append(gateway, sent));
@@ -129,7 +128,7 @@ final class SimShardLog {
                                     stalledUntilNs.getOrDefault(gateway, 0L) - scheduler.nowNs()),
                     () ->
                             answer.complete(
-                                    Answer.refused(Rejection.NETWORK_EXCEPTION, "no answer")));
+                                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "no answer")));
             return answer;
         }
     }
@@ -146,10 +145,10 @@ final class SimShardLog {
 
     private <T> Answer<T> standing(int known, Reading<T> reading) {
         if (known < epoch) {
-            return Answer.refused(Rejection.FENCED_LEADER_EPOCH, known + " is below " + epoch);
+            return Answer.refused(ErrorCode.FENCED_LEADER_EPOCH, known + " is below " + epoch);
         }
         return known > epoch
-                ? Answer.refused(Rejection.UNKNOWN_LEADER_EPOCH, known + " is above " + epoch)
+                ? Answer.refused(ErrorCode.UNKNOWN_LEADER_EPOCH, known + " is above " + epoch)
                 : Answer.of(reading.run());
     }
 
@@ -184,7 +183,7 @@ final class SimShardLog {
         var header = new BatchHeader().wrap(batch, 0);
         if (header.partitionLeaderEpoch() != epoch) {
             return Answer.refused(
-                    Rejection.FENCED_LEADER_EPOCH,
+                    ErrorCode.FENCED_LEADER_EPOCH,
                     header.partitionLeaderEpoch() + " is not " + epoch);
         }
         List<Appended> before =
@@ -197,7 +196,7 @@ final class SimShardLog {
         int expected = before.isEmpty() ? 0 : before.getLast().nextSequence();
         if (header.baseSequence() != expected) {
             return Answer.refused(
-                    Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                    ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     header.baseSequence() + " is not " + expected);
         }
         ByteBuffer stored = ByteBuffer.allocate(batch.limit()).put(batch.duplicate()).flip();

@@ -1,7 +1,7 @@
 /**
- * Coordinators on gateways in virtual time: the real shards and group machines over a log that
- * fences by leader epoch, with members that read and commit while shards change their owner. One
- * thread; the seed makes all random choices.
+ * Simulates group coordinators in virtual time: the production runtime and state machines over a
+ * log that fences by leader epoch, with members that read and commit while the coordinator moves.
+ * It is single-threaded, and the seed determines all random choices.
  */
 @NullMarked
 package io.taffrail.simulation.group;

@@ -1,6 +1,6 @@
 package io.taffrail.simulation.operator;
 
-/** What an operator does. A seed enables a random half, as it does with faults. */
+/** The operator's actions. As with faults, a seed enables a random half. */
 public enum Action {
     /** Deletes a topic and creates another of the same name. */
     RECREATE_TOPIC,

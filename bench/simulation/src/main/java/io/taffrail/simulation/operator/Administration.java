@@ -84,7 +84,10 @@ final class Administration {
         }
     }
 
-    /** Twice, so that the second change meets the work that the first one started. */
+    /**
+     * Changes the policy twice, so that the second change races with the work that the first one
+     * started.
+     */
     void changePolicy(String topic) {
         setPolicy(topic);
         agenda.within(1_000, () -> setPolicy(topic));
@@ -127,7 +130,10 @@ final class Administration {
         }
     }
 
-    /** Balances or empties a broker, with arbitrary sizes. Sometimes it cancels all moves later. */
+    /**
+     * Balances the cluster or drains a broker, with random partition sizes. Sometimes cancels all
+     * moves later.
+     */
     void rebalance() {
         MetadataImage image = world.controllers().image();
         RebalanceState running = RebalanceState.of(image);
@@ -215,7 +221,7 @@ final class Administration {
                     agenda.within(
                             3_000,
                             () -> {
-                                // Before or after the start, or never.
+                                // The replica moves back before or after the start, or never.
                                 if (random.nextInt(4) > 0) {
                                     agenda.within(500, back);
                                 }
@@ -225,7 +231,7 @@ final class Administration {
     }
 
     /**
-     * @param target null cancels
+     * @param target the new replicas, or null to cancel the reassignment
      */
     private void reassign(Action action, PartitionModel of, @Nullable List<Integer> target) {
         if (redundancy.tryReassign()) {
@@ -239,8 +245,8 @@ final class Administration {
     }
 
     /**
-     * Known limit: when a disk was replaced and the other eligible replicas are in doubt, nothing
-     * proves that a log is complete. The unclean election must still lose nothing.
+     * Known limit: if a disk was replaced and the other eligible replicas may be incomplete,
+     * nothing proves that any log is complete. The unclean election must still lose no records.
      */
     void electIfReplacedDiskBlocks(PartitionModel partition) {
         MetadataImage image = world.controllers().image();

@@ -30,7 +30,9 @@ final class Agenda {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** Short delays are as likely as long ones: they hit requests and syncs in flight. */
+    /**
+     * Short delays are as likely as long ones, because they race with requests and syncs in flight.
+     */
     void within(long delayMsMax, Runnable step) {
         long limitMs = random.nextBoolean() ? delayMsMax : 1 + delayMsMax / 30;
         after(1 + random.nextLong(limitMs * MS), step);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
 
-/** Checks the replicas of one broker, whichever process runs there. */
+/** Checks the replicas of one broker, across its restarts. */
 final class BrokerChecker {
 
     private final SimWorld world;
@@ -21,12 +21,15 @@ final class BrokerChecker {
     private final Map<Partition, ReplicaChecker> replicas = new IdentityHashMap<>();
     private MetadataImage known = MetadataImage.EMPTY;
 
-    /** The broker's image before this instant: partitions get a new one in a later event. */
+    /**
+     * The broker's image before the current instant, because partitions receive a new image in a
+     * later event.
+     */
     private MetadataImage knownBefore = MetadataImage.EMPTY;
 
     private long knownSinceNs;
 
-    /** Whether its logs may lack records, or be damaged. */
+    /** Whether the broker's logs may be incomplete or damaged. */
     boolean isHarmed;
 
     BrokerChecker(SimWorld world, SimBroker broker, ClusterModel model) {
@@ -71,7 +74,7 @@ final class BrokerChecker {
 
     /** Whether every replica of the broker is in the ISR, and readable up to that offset. */
     boolean isInSync(ToLongFunction<PartitionModel> endOffset) {
-        // No short circuit: a read is what opens a log, and what starts its repair.
+        // No short circuit: reading is what opens a log and starts its repair.
         boolean isInSync = broker.isServing();
         for (PartitionModel each : model.assignedTo(broker.id())) {
             isInSync &= isInSync(each, endOffset.applyAsLong(each));

@@ -8,16 +8,16 @@ import io.taffrail.simulation.cluster.Violation;
 import java.util.Random;
 
 /**
- * Starts a broker a second time from a copy of its disk. The clone must be rejected while the
- * original is alive, as far as the active controller can know: no fault may keep the original's
- * heartbeats from it.
+ * Starts a second instance of a broker from a copy of its disk. The clone must be rejected while
+ * the active controller knows that the original is alive, so no fault may block the original's
+ * heartbeats.
  */
 final class Cloning {
 
     private static final long CALM_NS = 1_000_000_000;
     private static final long CALM_TIMEOUT_MS = 6_000;
 
-    /** Longer than a session, which a clone must not be able to wait out. */
+    /** Longer than a session timeout, which a clone must not be able to wait out. */
     private static final long CLONE_MS_MAX = 3_000;
 
     private final SimWorld world;
@@ -34,7 +34,7 @@ final class Cloning {
         this.random = random;
     }
 
-    /** While true, nothing may fail and no broker may be stopped. */
+    /** While true, no fault may be injected and no broker may be stopped. */
     boolean isInProgress() {
         return isInProgress;
     }

@@ -28,7 +28,7 @@ final class ClusterModel {
         this.world = world;
     }
 
-    /** Applies what the controllers have decided since the last call. */
+    /** Applies the metadata changes since the last call. */
     void follow() {
         if (image == world.controllers().image()) {
             return;
@@ -73,7 +73,7 @@ final class ClusterModel {
         return existing.stream().filter(each -> each.image.hasReplica(brokerId)).toList();
     }
 
-    /** Also those of deleted topics. */
+    /** All partitions, including those of deleted topics. */
     List<PartitionModel> all() {
         return List.copyOf(models.values());
     }

@@ -21,10 +21,10 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator does to the log directory of a broker that is down. */
+/** Operator mistakes with the log directory of a stopped broker. */
 final class DirectoryMistakes {
 
-    /** Names that resemble those of partitions, or of what a broker deletes. */
+    /** Names that resemble partition directories, or directories that a broker deletes. */
     private static final List<String> FOREIGN_NAMES =
             List.of("backup-20260101", "orders-7", "to-delete", "lost+found");
 
@@ -71,12 +71,12 @@ final class DirectoryMistakes {
                                 }));
     }
 
-    /** After a crash, a broker cannot tell a lost tail from one that was never written. */
+    /** After a crash, a broker cannot distinguish a lost tail from one that was never written. */
     private static boolean needsCleanStop(Action mistake) {
         return mistake == Action.TRUNCATED_SEGMENT || mistake == Action.DAMAGED_RECORD;
     }
 
-    /** Often the one that stopped last, which the controllers wait for. */
+    /** Usually picks the broker that stopped last, which the controllers wait for. */
     private SimBroker victim(List<SimBroker> down, PartitionModel partition) {
         List<SimBroker> inSync =
                 down.stream().filter(each -> partition.image.isr().contains(each.id())).toList();
@@ -190,7 +190,7 @@ final class DirectoryMistakes {
     private @Nullable SimDisk olderCopy(SimBroker broker) {
         List<Copy> taken = copies.get(broker.id());
         Copy copy = taken == null ? null : agenda.anyOf(taken);
-        // A copy of a run that has crashed is not detected at startup: see SnapshotRestore.
+        // A copy from a run that later crashed is not detected at startup. See SnapshotRestore.
         if (copy == null
                 || registration(broker).incarnationId().equals(copy.run())
                         && !world.controllers().image().recovery().hasShutDown(broker.id())

@@ -14,8 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a consumer finds at one offset.
- *
+ * The entry that a consumer reads at one offset.
  * @param value see {@link Values}; 0 for a marker
  */
 record LogEntry(long offset, Kind kind, long value) {
@@ -24,7 +23,7 @@ record LogEntry(long offset, Kind kind, long value) {
 
     enum Kind {
         RECORD,
-        /** Transactional: every transaction of this simulation is aborted. */
+        /** A transactional record. Every transaction in this simulation is aborted. */
         ABORTED,
         MARKER
     }

@@ -23,9 +23,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Three or four brokers in virtual time, from one seed: a client writes while the cluster has its
- * faults and an operator works on it. After each event, what every replica shows is compared with
- * the model. Then the cluster must recover without the operator, and again after a full restart.
+ * Simulates three or four brokers in virtual time, from one seed. A client writes while faults are
+ * injected and an operator administers the cluster. After each event, the visible records of every
+ * replica are compared with the model. The cluster must then recover without the operator, and
+ * again after a full restart.
  */
 public final class OperatorSimulation {
 
@@ -86,10 +87,11 @@ public final class OperatorSimulation {
     }
 
     private Set<Faults.Kind> excludedFaults() {
-        // Here the operator harms disks, within the limits of Redundancy.
+        // In this simulation the operator damages disks, within the limits of Redundancy.
         Set<Faults.Kind> excluded = EnumSet.of(Faults.Kind.WIPE, Faults.Kind.ROT);
         if (actions.contains(Action.FLUSH_MESSAGES)) {
-            // A failed disk needs a power loss to work again, which may not be allowed then.
+            // A failed disk recovers only after a power loss, which may not be allowed at that
+            // time.
             excluded.add(Faults.Kind.DISK_FAILS);
         }
         return excluded;
@@ -105,7 +107,7 @@ public final class OperatorSimulation {
         storm();
         await("the operator to finish", () -> agenda.isEmpty() && !faults.isAnyInProgress());
         settle();
-        // What is wrong only on disk shows after a restart.
+        // A restart exposes errors that exist only on disk.
         List<Consumer<SimBroker>> endings =
                 List.of(SimBroker::stop, SimBroker::kill, redundancy::losePower);
         world.brokers().forEach(agenda.anyOf(endings));
@@ -145,7 +147,8 @@ public final class OperatorSimulation {
             repeat(endNs, 400, mistakes::takeCopies);
         }
         if (actions.contains(Action.DELETE_RECORDS)) {
-            // Also between other actions: what matters is the fault that follows one at once.
+            // Also between other actions, because the important case is a fault immediately after a
+            // deletion.
             repeat(endNs, 500, () -> onAnyPartition(this::deleteRecords));
         }
         await("the faults to end", () -> nowNs() >= endNs);

@@ -14,17 +14,17 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.IntPredicate;
 
-/** What clients have been promised about one partition of one topic id. */
+/** The guarantees given to clients for one partition of one topic id. */
 final class PartitionModel {
 
     final UUID topicId;
     final String topic;
     final int partition;
 
-    /** Is part of every value written here, and of none written elsewhere. */
+    /** Identifies this partition in every value that is written to it. */
     final int writerId;
 
-    /** As the controllers last decided it. */
+    /** The latest committed metadata of the partition. */
     PartitionImage image;
 
     boolean isDeleted;
@@ -33,8 +33,8 @@ final class PartitionModel {
     int unsyncedBroker = -1;
 
     /**
-     * Known limit: that broker, or a longer log in its place, was elected while every complete
-     * replica was down and not eligible. Nothing is checked from then on, and the operator deletes
+     * Known limit: that broker, or a replica with a longer log, was elected while every complete
+     * replica was down and ineligible. The partition is no longer checked, and the operator deletes
      * the topic.
      */
     boolean isAbandoned;
@@ -45,7 +45,7 @@ final class PartitionModel {
     /** The highest epoch in which a leader was seen. */
     int leaderEpoch;
 
-    /** The highest offset that DeleteRecords was requested with. */
+    /** The highest offset in a DeleteRecords request. */
     long deletableBefore;
 
     private long deletedBefore;
@@ -71,7 +71,7 @@ final class PartitionModel {
         return committed.size();
     }
 
-    /** The highest offset that DeleteRecords was acknowledged with. */
+    /** The highest offset in an acknowledged DeleteRecords request. */
     long deletedBefore() {
         return deletedBefore;
     }
@@ -80,7 +80,7 @@ final class PartitionModel {
         return committed.get((int) offset);
     }
 
-    /** The committed records with the key of this one, oldest first. */
+    /** The committed records with the same key as the given record, oldest first. */
     List<LogEntry> withKeyOf(LogEntry record) {
         return byKey.getOrDefault(record.key(), List.of());
     }
@@ -107,7 +107,7 @@ final class PartitionModel {
         completeReplicas.retainAll(next.replicas());
     }
 
-    /** Whether another broker has everything, and no reassignment is about to remove it. */
+    /** Whether another broker has a complete replica that no reassignment is about to remove. */
     boolean isCompleteWithout(int brokerId) {
         return !isAbandoned
                 && image.targetReplicas().stream()
@@ -118,7 +118,7 @@ final class PartitionModel {
         return image.isEligible(brokerId) && image.isr().size() + image.elr().size() == 1;
     }
 
-    /** A leader shows one more entry than any replica before. */
+    /** Adds an entry that a leader has made visible for the first time. */
     void commit(LogEntry entry) {
         if (entry.kind() != Kind.MARKER && Values.producer(entry.value()) != writerId) {
             throw new Violation("%s has %s, which was written to another topic", this, entry);

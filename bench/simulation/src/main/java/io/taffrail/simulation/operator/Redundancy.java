@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one complete replica of every partition, which is the condition of the promises. One broker
- * at a time may lose records, and no replica is reassigned until that broker has recovered.
+ * Keeps one complete replica of every partition, which the guarantees require. Only one broker at a
+ * time may lose records, and no replica is reassigned until that broker has recovered.
  */
 final class Redundancy {
 
@@ -37,12 +37,17 @@ final class Redundancy {
         return harmed != null;
     }
 
-    /** Whether the broker may lose records now. If so, it counts as harmed until it is in sync. */
+    /**
+     * Whether the broker may lose records at this point. If so, it counts as damaged until it is in
+     * sync.
+     */
     boolean tryHarm(SimBroker broker) {
         return tryHarm(broker, each -> each.isCompleteWithout(broker.id()));
     }
 
-    /** The same for a whole disk, without which the only eligible replica must not start. */
+    /**
+     * The same check for a whole disk. The only eligible replica must not start without its disk.
+     */
     boolean tryUnmount(SimBroker broker) {
         int id = broker.id();
         return tryHarm(broker, each -> each.isCompleteWithout(id) || each.isOnlyEligible(id));
@@ -85,12 +90,12 @@ final class Redundancy {
         return harmed == null;
     }
 
-    /** From now on a power loss may take acknowledged records from a broker. */
+    /** From this point, a power loss may remove acknowledged records from a broker. */
     void onFlushMessagesRaised() {
         mayBeUnsynced = true;
     }
 
-    /** Only kills the process where a power loss could take the last copy of a record. */
+    /** Kills only the process if a power loss could destroy the last copy of a record. */
     void losePower(SimBroker broker) {
         if (!mayBeUnsynced) {
             broker.crash();

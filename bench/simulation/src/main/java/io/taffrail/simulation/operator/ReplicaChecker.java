@@ -43,9 +43,9 @@ final class ReplicaChecker {
     }
 
     /**
-     * @param mayCompact whether the policy that this broker knows includes {@code compact}
+     * @param mayCompact whether the policy in this broker's image includes {@code compact}
      * @param mayBeDamaged whether the operator has damaged a log of this broker
-     * @return whether it serves, and all that it shows is readable
+     * @return whether the replica is serving and all its visible records are readable
      */
     boolean check(boolean mayCompact, boolean mayBeDamaged) {
         PartitionView before = seen;
@@ -128,7 +128,7 @@ final class ReplicaChecker {
             }
             checkCompacted(model.at(gap));
         }
-        // Whether an aborted record is hidden shows only below the last stable offset.
+        // Only below the last stable offset can the check tell whether an aborted record is hidden.
         checkedUpTo = view.lastStableOffset();
     }
 

@@ -134,12 +134,12 @@ final class SimClient {
                 });
     }
 
-    /** In an event of its own, so that the model has seen what the broker did before. */
+    /** Runs in a separate event, so that the model has already observed the broker's changes. */
     private void respond(Runnable response) {
         world.scheduler().after(1, response);
     }
 
-    /** The leader is the one that some broker knows, which may be out of date. */
+    /** Finds the leader in the metadata of a random broker, which may be stale. */
     private void toLeader(PartitionModel of, Consumer<Partition> request) {
         BrokerLife asked = world.brokers().get(random.nextInt(world.brokers().size())).life();
         PartitionImage known =

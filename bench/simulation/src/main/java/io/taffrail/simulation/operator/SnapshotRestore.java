@@ -12,10 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
- * Restores the last broker that ran from a snapshot of the same run, which it cannot tell from a
- * crash. It leads with outdated logs until the others return. Each partition must then get its
- * records back, or go offline if the outdated leader has accepted writes.
- *
+ * Restores the last running broker from a snapshot of the same run, which it cannot distinguish
+ * from a crash. It leads with outdated logs until the other brokers return. Each partition must
+ * then recover its records, or go offline if the outdated leader has accepted writes.
  * @param await runs the simulation until the named condition holds
  * @param settle runs it until all replicas are in sync and agree with the model
  */

@@ -20,8 +20,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a partition as a consumer of committed records does, from whichever broker leads. It knows
- * the outcome of each transaction by the marker that follows it in the log.
+ * Reads a partition from its current leader, as a {@code read_committed} consumer does. The outcome
+ * of each transaction comes from the marker that follows it in the log.
  */
 final class CommittedReader {
 
@@ -38,7 +38,7 @@ final class CommittedReader {
     private boolean isAtEnd;
 
     /**
-     * @param marker of a control batch; null of others
+     * @param marker the marker of a control batch, or null
      */
     private record Batch(
             long baseOffset,
@@ -53,12 +53,12 @@ final class CommittedReader {
         this.ledger = ledger;
     }
 
-    /** Whether it has seen all, and no transaction is open. */
+    /** Whether the reader has seen all records and no transaction is open. */
     boolean isAtEnd() {
         return isAtEnd;
     }
 
-    /** Reads on, if a broker leads. */
+    /** Reads new records, if the partition has a leader. */
     void read(List<SimBroker> brokers) {
         PartitionView view = leader(brokers);
         isAtEnd = false;

@@ -1,7 +1,7 @@
 package io.taffrail.simulation.transaction;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimWorld;
 import java.util.concurrent.CompletableFuture;
@@ -9,9 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one process asks of others: a request, an answer, each late or lost, and a time after which
- * there is none.
- *
+ * Sends the requests of one process. A request or its response can be delayed or lost, and the call
+ * then times out.
  * @param from the address of the process
  */
 public record SimCalls(SimWorld world, int from, SimProcess process) {
@@ -19,8 +18,8 @@ public record SimCalls(SimWorld world, int from, SimProcess process) {
     private static final long MS = 1_000_000;
 
     /**
-     * @param receiver null when nothing runs at that address
-     * @param request runs in the receiver, and is given where to answer
+     * @param receiver null if no process runs at that address
+     * @param request runs in the receiver, with a callback for the response
      */
     public <T> CompletableFuture<Answer<T>> ask(
             int to,
@@ -33,7 +32,7 @@ public record SimCalls(SimWorld world, int from, SimProcess process) {
                 () ->
                         answer.complete(
                                 Answer.refused(
-                                        Rejection.NETWORK_EXCEPTION, to + " does not answer")));
+                                        ErrorCode.NETWORK_EXCEPTION, to + " does not answer")));
         if (receiver != null) {
             world.network()
                     .send(

@@ -22,10 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** A gateway with its coordinators, in one life after another. */
+/** A gateway with its coordinators, across restarts. */
 public final class SimCoordinator {
 
-    /** Short enough to end within a run. */
+    /** Short enough to expire within a run. */
     public static final int SESSION_MS = 3_000;
 
     private static final int MAILBOX_LIMIT = 10_000;
@@ -43,7 +43,7 @@ public final class SimCoordinator {
     private final Random random;
     private Life life;
 
-    /** One process, and what runs in it. */
+    /** One process and its components. */
     public record Life(
             SimProcess process,
             SimLink link,
@@ -120,11 +120,11 @@ public final class SimCoordinator {
         return life;
     }
 
-    /** The process dies, and another one starts with nothing. */
+    /** Kills the process and starts a new one without any state. */
     public void crash() {
         SimProcess dying = life.process();
         dying.kill();
-        // Its machine closes the connections.
+        // The operating system closes the connections.
         world.network()
                 .send(
                         id,

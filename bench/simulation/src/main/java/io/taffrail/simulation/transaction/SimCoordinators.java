@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.protocol.api.CoordinatorShards;
@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The gateways, as others find them by what they know of the cluster. */
+/** The gateways, which other nodes look up through their own metadata. */
 public final class SimCoordinators {
 
     public static final int FIRST_ID = 1000;
@@ -42,7 +42,7 @@ public final class SimCoordinators {
         return index < 0 || index >= all.size() ? null : all.get(index);
     }
 
-    /** Asks the coordinator of a transaction, as a broker or a group's coordinator does. */
+    /** Verifies a transaction with its coordinator, as a broker or a group coordinator does. */
     CompletableFuture<Verification> verify(SimCalls calls, MetadataImage image, Claim claim) {
         var producer = new ProducerIdentity(claim.producerId(), claim.producerEpoch());
         var partition = new TopicPartition(claim.topic(), claim.partition());
@@ -86,13 +86,13 @@ public final class SimCoordinators {
                             ? Optional.empty()
                             : Optional.of(
                                     new Rejected(
-                                            Rejection.TRANSACTION_ABORTABLE,
+                                            ErrorCode.TRANSACTION_ABORTABLE,
                                             "the partition is no part of the transaction"));
         };
     }
 
     /**
-     * @param shard whose coordinator is asked; null when it is not known
+     * @param shard the partition whose coordinator receives the request, or null if it is unknown
      * @param request runs in the gateway
      */
     public <T> CompletableFuture<Answer<T>> ask(

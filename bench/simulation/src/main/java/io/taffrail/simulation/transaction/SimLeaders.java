@@ -19,7 +19,7 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.PartitionWriter;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.simulation.cluster.BrokerLife;
@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leaders of partitions, as one process reaches them over the simulated network: it does what
- * the brokers' handlers do, without their wire.
+ * One process's client for partition leaders on the simulated network. It performs the work of the
+ * brokers' handlers without the wire protocol.
  */
 public final class SimLeaders implements PartitionWriter, PartitionReader {
 
@@ -49,7 +49,7 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
         this.image = image;
     }
 
-    /** As the coordinator of a shard writes to it. */
+    /** Appends as a coordinator does to its own partition. */
     @Override
     public CompletableFuture<Answer<Produced>> produce(
             TopicPartition partition,
@@ -60,7 +60,7 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
     }
 
     /**
-     * @param transaction made in the broker that takes the batch; null for none
+     * @param transaction creates the transaction in the receiving broker; null for none
      */
     public CompletableFuture<Answer<Produced>> append(
             TopicPartition partition,
@@ -82,13 +82,13 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
                                         transaction == null ? null : transaction.on(broker))));
     }
 
-    /** Makes the transaction of a batch on the broker that it has come to. */
+    /** Creates the transaction of a batch on the broker that received it. */
     @FunctionalInterface
     public interface Transactions {
         ProducerTransaction on(BrokerLife broker);
     }
 
-    /** The bytes are the broker's to change. */
+    /** Copies the bytes, because the broker modifies them. */
     private static ByteBuffer copy(ByteBuffer sent) {
         return ByteBuffer.allocate(sent.limit()).put(sent.duplicate()).flip();
     }
@@ -149,10 +149,10 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
     private static Answer<Long> end(PartitionView view) {
         return view.isSettled()
                 ? Answer.of(view.highWatermark())
-                : Answer.refused(Rejection.OFFSET_NOT_AVAILABLE, "the leader is new");
+                : Answer.refused(ErrorCode.OFFSET_NOT_AVAILABLE, "the leader is new");
     }
 
-    /** What is read from a leader. */
+    /** A read from a leader's view. */
     public interface Question<T> {
         Answer<T> of(PartitionView view);
     }
@@ -160,14 +160,14 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
     public static <T> Answer<T> standing(Partition found, int known, Question<T> question) {
         PartitionView view = found.view();
         if (view == null) {
-            return Answer.refused(Rejection.NOT_LEADER_OR_FOLLOWER, "it is not open");
+            return Answer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, "it is not open");
         }
         EpochComparison standing = ReplicaRead.standing(view, known);
         if (standing != EpochComparison.CURRENT || view.isCutOff()) {
             return Answer.refused(
                     standing == EpochComparison.FENCED
-                            ? Rejection.FENCED_LEADER_EPOCH
-                            : Rejection.NOT_LEADER_OR_FOLLOWER,
+                            ? ErrorCode.FENCED_LEADER_EPOCH
+                            : ErrorCode.NOT_LEADER_OR_FOLLOWER,
                     "epoch " + known + " is " + standing);
         }
         return question.of(view);
@@ -178,7 +178,7 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
         return known == null ? -1 : known.leaderEpoch();
     }
 
-    /** What a broker does with a request for one of its partitions. */
+    /** A broker's handling of a request for one of its partitions. */
     public interface Request<T> {
         void run(BrokerLife broker, Partition partition, Consumer<Answer<T>> answer);
     }
@@ -203,7 +203,7 @@ public final class SimLeaders implements PartitionWriter, PartitionReader {
                         answer.accept(
                                 Answer.refused(
                                         new Rejected(
-                                                Rejection.NOT_LEADER_OR_FOLLOWER, "not here")));
+                                                ErrorCode.NOT_LEADER_OR_FOLLOWER, "not here")));
                     } else {
                         request.run(broker, found, answer);
                     }

@@ -5,7 +5,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.EndTransactio
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionMarkers;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.records.TransactionMarker;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Brings the ends of transactions to partitions, by the network of the simulation. */
+/** Writes transaction markers to partitions over the simulated network. */
 final class SimMarkers implements TransactionMarkers {
 
     private static final long MARKER_MS = 1_700_000_000_000L;
@@ -43,12 +43,12 @@ final class SimMarkers implements TransactionMarkers {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Map<TopicPartition, Rejection>>>> write(
+    public CompletableFuture<Answer<List<Map<TopicPartition, ErrorCode>>>> write(
             int nodeId, int slot, List<Marker> markers) {
-        List<Map<TopicPartition, Rejection>> refusals = new ArrayList<>();
+        List<Map<TopicPartition, ErrorCode>> refusals = new ArrayList<>();
         List<CompletableFuture<?>> written = new ArrayList<>();
         for (Marker marker : markers) {
-            var refused = new HashMap<TopicPartition, Rejection>();
+            var refused = new HashMap<TopicPartition, ErrorCode>();
             refusals.add(refused);
             for (TopicPartition partition : marker.partitions()) {
                 written.add(
@@ -69,8 +69,8 @@ final class SimMarkers implements TransactionMarkers {
         if (isOfGroups
                 ? world.random().nextBoolean()
                 : marker.isEpochBumped() && world.random().nextInt(20) == 0) {
-            // A connection that was given up may still hold the request. In the first version of
-            // transactions a broker's marker could end the next one, in Kafka as well.
+            // An abandoned connection may still deliver the request. With transaction version 1, a
+            // late marker on a broker could end the next transaction, as it can in Kafka.
             long lateNs = world.random().nextInt(LATE_MS_MAX) * 1_000_000L;
             calls.process().after(lateNs, () -> send(partition, marker, isOfGroups));
         }

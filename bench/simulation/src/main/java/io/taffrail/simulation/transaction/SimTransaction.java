@@ -9,7 +9,7 @@ import io.taffrail.simulation.cluster.SimWorld;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The transaction of a batch, as the broker that it came to asks about it. */
+/** The transaction of a batch, which the receiving broker verifies with the coordinator. */
 public record SimTransaction(
         SimWorld world, SimCoordinators gateways, BrokerLife broker, Claim claim)
         implements ProducerTransaction {

@@ -10,7 +10,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -36,9 +36,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client with a transactional id, from its start to its end. It writes to some partitions,
- * commits an offset with them or not, and commits or aborts, again and again. What may pass it asks
- * again until it is answered, as Kafka's clients do. When it is fenced it begins anew.
+ * One run of a client with a transactional id. It repeatedly writes to some partitions, optionally
+ * commits an offset, and commits or aborts. Like Kafka's clients, it retries after retriable
+ * errors. When it is fenced, it initializes again.
  */
 final class SimTransactionalProducer {
 
@@ -63,7 +63,7 @@ final class SimTransactionalProducer {
     private boolean isStopped;
     private boolean isIdle;
 
-    /** The transaction that is open, and how much of it has no answer. */
+    /** The open transaction, and the number of its requests that await a response. */
     private final class Open {
         private final Entry entry = ledger.begin(id);
         private int missing;
@@ -71,7 +71,7 @@ final class SimTransactionalProducer {
     }
 
     /**
-     * @param raisesEpoch whether it speaks the second version of transactions
+     * @param raisesEpoch whether it uses transaction version 2
      */
     SimTransactionalProducer(
             SimWorld world,
@@ -100,7 +100,7 @@ final class SimTransactionalProducer {
         return process;
     }
 
-    /** Begins no other transaction. */
+    /** Stops starting transactions. */
     void stop() {
         isStopped = true;
     }
@@ -109,7 +109,7 @@ final class SimTransactionalProducer {
         return isIdle || !process.isAlive();
     }
 
-    /** What some broker knows, which may be old. */
+    /** The metadata of a random broker, which may be stale. */
     private MetadataImage image() {
         BrokerLife asked = world.brokers().get(random.nextInt(world.brokers().size())).life();
         return asked == null ? MetadataImage.EMPTY : asked.link().image();
@@ -206,8 +206,8 @@ final class SimTransactionalProducer {
     private CompletableFuture<? extends Answer<?>> append(int partition, ByteBuffer batch) {
         Claim claim = claim(TOPIC, partition);
         if (raisesEpoch && random.nextInt(20) == 0) {
-            // A connection that was given up may still hold the request. In the first version of
-            // transactions the next one would take it in, in Kafka as well.
+            // An abandoned connection may still deliver the request. With transaction version 1,
+            // the next transaction would include it, as it would in Kafka.
             world.scheduler()
                     .after(random.nextInt(3_000) * MS, () -> send(partition, batch, claim));
         }
@@ -243,7 +243,7 @@ final class SimTransactionalProducer {
     private void commitOffset(Open open) {
         var offset = new Offset(new TopicPartition(TOPIC, 0), null, open.entry.number(), -1, null);
         var commit =
-                new Commit(id, "", null, -1, -1, Rejection.ILLEGAL_GENERATION, List.of(offset));
+                new Commit(id, "", null, -1, -1, ErrorCode.ILLEGAL_GENERATION, List.of(offset));
         Runnable next = () -> end(open, random.nextInt(4) > 0);
         if (raisesEpoch) {
             ask(open, () -> commitOffset(commit), next);
@@ -303,8 +303,8 @@ final class SimTransactionalProducer {
                     identified(next);
                 },
                 why -> {
-                    if (why.reason() == Rejection.TRANSACTION_ABORTABLE) {
-                        // It lasted too long, so that it was aborted.
+                    if (why.reason() == ErrorCode.TRANSACTION_ABORTABLE) {
+                        // The transaction timed out and was aborted.
                         end(open, false);
                     } else {
                         later(this::begin);
@@ -312,7 +312,7 @@ final class SimTransactionalProducer {
                 });
     }
 
-    /** Asks for a part of an open transaction, which ends when that is refused. */
+    /** Sends a request of an open transaction, and ends the transaction if it is rejected. */
     private void ask(
             Open open, Supplier<CompletableFuture<? extends Answer<?>>> request, Runnable next) {
         insist(
@@ -328,7 +328,7 @@ final class SimTransactionalProducer {
                         if (raisesEpoch) {
                             end(open, false);
                         } else {
-                            // Its sequences have a gap, so that it needs a new epoch anyway.
+                            // The sequence numbers have a gap, so a new epoch is needed anyway.
                             open.isOver = true;
                             later(this::begin);
                         }
@@ -336,7 +336,7 @@ final class SimTransactionalProducer {
                 });
     }
 
-    /** Sends the same again until there is an answer that will not change. */
+    /** Retries the request until it succeeds or fails with a fatal error. */
     private <T> void insist(
             Supplier<Boolean> isWanted,
             Supplier<CompletableFuture<Answer<T>>> request,
@@ -360,7 +360,7 @@ final class SimTransactionalProducer {
                 });
     }
 
-    private static boolean isFinal(Rejection reason) {
+    private static boolean isFinal(ErrorCode reason) {
         return switch (reason) {
             case PRODUCER_FENCED,
                     INVALID_PRODUCER_EPOCH,

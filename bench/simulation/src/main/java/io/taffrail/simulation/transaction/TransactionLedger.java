@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What clients know of their transactions, and what readers of committed records have seen of them.
- * No record of a transaction may be seen that its client has not asked to commit. In the end each
- * is there whole, or not at all, and the offset that it committed with it.
+ * The outcomes that clients know for their transactions, and the records that {@code
+ * read_committed} consumers have seen. No record may be visible unless its client requested a
+ * commit. At the end, each transaction and its offset commit are visible completely or not at all.
  */
 final class TransactionLedger {
 
-    /** As far as the client knows. */
+    /** The outcome as known to the client. */
     enum Outcome {
         NOT_COMMITTED,
-        /** It has asked for a commit, and had no answer. */
+        /** The client requested a commit and got no response. */
         UNKNOWN,
         COMMITTED
     }
@@ -42,7 +42,7 @@ final class TransactionLedger {
             return number;
         }
 
-        /** The next record's value, by which readers know it. */
+        /** The value of the next record, which identifies it to readers. */
         long nextValue() {
             long value = number << 16 | written.size();
             written.add(value);
@@ -70,7 +70,7 @@ final class TransactionLedger {
         return entry;
     }
 
-    /** A reader of committed records was shown that value. */
+    /** Checks a value that a {@code read_committed} consumer has received. */
     void onSeen(long value, int partition, long offset) {
         Entry entry = entries.get(value >> 16);
         if (entry == null || !entry.written.contains(value)) {
@@ -97,7 +97,7 @@ final class TransactionLedger {
         }
     }
 
-    /** All has come to rest, and readers have seen all that there is. */
+    /** Runs the final check, after all transactions have ended and readers have reached the end. */
     void check(Map<String, Long> offsets) {
         Map<String, Long> expected = new HashMap<>();
         for (Entry entry : entries.values()) {
@@ -116,7 +116,7 @@ final class TransactionLedger {
         }
     }
 
-    /** How many were committed, as far as readers see. */
+    /** The number of transactions that readers see as committed. */
     long committedCount() {
         return entries.values().stream().filter(each -> !each.seen.isEmpty()).count();
     }

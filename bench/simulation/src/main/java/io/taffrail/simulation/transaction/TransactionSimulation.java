@@ -27,9 +27,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Transactions on three brokers and two gateways in virtual time, from one seed: anything may fail
- * at any moment, clients die, or wake after another one has their id. Readers of committed records
- * see each transaction whole or not at all, and after peace has come none is open any more.
+ * Simulates transactions on three brokers and two gateways in virtual time, from one seed. Faults
+ * occur at any moment, and clients crash or resume after another client has taken their id. A
+ * {@code read_committed} consumer sees each transaction completely or not at all, and none remains
+ * open after the faults end.
  */
 public final class TransactionSimulation {
 
@@ -40,7 +41,7 @@ public final class TransactionSimulation {
     private static final long HEAL_MS_MAX = 60_000;
     private static final long READ_NS = 10 * MS;
 
-    /** What loses a replica for good, or its records, is for the simulation of the cluster. */
+    /** The cluster simulation covers the permanent loss of a replica or its records. */
     private static final Set<Faults.Kind> EXCLUDED =
             Set.of(Faults.Kind.WIPE, Faults.Kind.ROT, Faults.Kind.DISK_FAILS);
 
@@ -88,7 +89,7 @@ public final class TransactionSimulation {
         return settle();
     }
 
-    /** Who dies in {@link #runWithOneDeath}. */
+    /** The process that is killed in {@link #runWithOneDeath}. */
     public enum Victim {
         COORDINATOR,
         LEADER,
@@ -96,11 +97,10 @@ public final class TransactionSimulation {
     }
 
     /**
-     * One client in a cluster without faults, but for one death.
-     *
-     * @param atStep of the transactions' own events; beyond the end of the second one there is no
-     *     death
-     * @return false when there was no such step
+     * Runs one client in a cluster whose only fault is one killed process.
+     * @param atStep counted from the start of the transactions; nothing is killed if it is beyond
+     * the end of the second one
+     * @return false if there was no such step
      */
     public boolean runWithOneDeath(Victim victim, long atStep) {
         begin();
@@ -141,7 +141,7 @@ public final class TransactionSimulation {
         }
     }
 
-    /** Nothing fails any more, and clients begin no other transaction. */
+    /** Ends all faults, stops the clients and runs the final check. */
     private Tally settle() {
         faults.heal();
         gateways.all().forEach(each -> each.life().process().resume());
@@ -221,7 +221,7 @@ public final class TransactionSimulation {
             case 0 -> gateways.all().get(random.nextInt(GATEWAYS)).crash();
             case 1 -> pause(gateways.all().get(random.nextInt(GATEWAYS)).life().process());
             case 2 -> {
-                // Its place is taken while it sleeps, or is dead.
+                // Another client starts while this one is paused or dead.
                 int index = random.nextInt(producers.size());
                 SimProcess process = producers.get(index).process();
                 if (random.nextBoolean()) {
@@ -236,7 +236,10 @@ public final class TransactionSimulation {
         }
     }
 
-    /** Cuts or delays one kind of a gateway's links, often while the gateway is being replaced. */
+    /**
+     * Partitions or delays one kind of a gateway's links, often while the gateway is being
+     * replaced.
+     */
     private void disturbLinks() {
         int gateway = SimCoordinators.FIRST_ID + random.nextInt(GATEWAYS);
         List<Integer> peers =
@@ -308,7 +311,10 @@ public final class TransactionSimulation {
 
     private static final Long OPEN = -1L;
 
-    /** By group, as its coordinator has it; {@link #OPEN} where a transaction may change it. */
+    /**
+     * The committed offset of each group at its coordinator, or {@link #OPEN} if a transaction may
+     * change it.
+     */
     private Map<String, Long> committedOffsets() {
         Map<String, Long> offsets = new HashMap<>();
         PartitionImage shard =
@@ -346,7 +352,7 @@ public final class TransactionSimulation {
         return answer.getNow(null);
     }
 
-    /** Goes on until it is so, or for too long. */
+    /** Runs until the condition holds, and fails after the timeout. */
     private void await(String what, long timeoutMs, BooleanSupplier isSo) {
         long untilNs = scheduler.nowNs() + timeoutMs * MS;
         for (int i = 0; i % 200 != 0 || !isSo.getAsBoolean(); i++) {

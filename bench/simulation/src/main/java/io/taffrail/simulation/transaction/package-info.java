@@ -1,5 +1,5 @@
 /**
- * Transactions on a simulated cluster: the real coordinators on gateways, and the real partitions
+ * Simulates transactions with the production coordinators on gateways and the production partitions
  * on brokers.
  */
 @NullMarked

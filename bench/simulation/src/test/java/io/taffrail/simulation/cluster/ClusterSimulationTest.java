@@ -8,7 +8,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever fails, what was acknowledged is there, once, in order, and the same everywhere. */
+/**
+ * Under any faults, acknowledged records are stored once, in order, and identically on all
+ * replicas.
+ */
 class ClusterSimulationTest {
 
     private static final int SEEDS = 1_000;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A simulation that finds no bug proves something only if it finds the bugs that are there. */
+/** A passing simulation is meaningful only if it also finds planted bugs. */
 @Tag("slow")
 class PlantedBugsTest {
 

@@ -13,7 +13,7 @@ import io.taffrail.controller.command.ControllerCommand.ConfigEdit;
 import io.taffrail.controller.command.ControllerCommand.CreateCluster;
 import io.taffrail.controller.command.ControllerCommand.CreateTopic;
 import io.taffrail.kernel.config.ShareConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -62,9 +62,9 @@ class QueueScenarioTest {
     }
 
     @Test
-    void onlyTheFirstRequestWaitsForAStateThatIsUnavailable() {
+    void onlyTheFirstRequestWaitsForUnavailableState() {
         assertThat(await(send(Action.CREATE, -1, -1)).error().reason())
-                .isEqualTo(Rejection.OFFSET_NOT_AVAILABLE);
+                .isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE);
 
         var second = send(Action.DESCRIBE, -1, -1);
         pass(10 * MS);

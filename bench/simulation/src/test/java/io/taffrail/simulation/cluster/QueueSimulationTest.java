@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever fails, a queue loses no record, repeats no confirmed one, and keeps keys in order. */
+/** Under any faults, a queue loses no record, repeats no confirmed one, and keeps keys in order. */
 class QueueSimulationTest {
 
     private static final int SEEDS = 30;

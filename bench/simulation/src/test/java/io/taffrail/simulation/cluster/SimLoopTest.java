@@ -17,7 +17,7 @@ class SimLoopTest {
     private final List<String> ran = new ArrayList<>();
 
     @Test
-    void tasksRunInTheOrderInWhichTheyWereOfferedAndIdleOnesAfterThem() {
+    void tasksRunInSubmissionOrderAndIdleTasksRunLast() {
         loop.whenIdle(() -> ran.add("idle"));
         loop.execute(() -> {
             ran.add("first");
@@ -30,7 +30,7 @@ class SimLoopTest {
     }
 
     @Test
-    void aFullMailboxRefusesAnOfferButNotACompletion() {
+    void aFullMailboxRejectsAnOfferButNotACompletion() {
         assertThat(loop.offer(() -> {})).isTrue();
         assertThat(loop.offer(() -> {})).isTrue();
         assertThat(loop.offer(() -> ran.add("refused"))).isFalse();
@@ -40,7 +40,7 @@ class SimLoopTest {
     }
 
     @Test
-    void aTimerRunsWhenItsTimeHasComeUnlessItIsCancelled() {
+    void aTimerRunsWhenDueUnlessItIsCancelled() {
         var clock = new SimClock(scheduler);
         long beganMs = clock.nowMs();
         loop.schedule(30, () -> ran.add("at " + (clock.nowMs() - beganMs)));
@@ -51,7 +51,7 @@ class SimLoopTest {
     }
 
     @Test
-    void whatFallsDueWhileAProcessIsPausedRunsInItsOrderWhenItGoesOn() {
+    void tasksThatFallDueDuringAPauseRunInOrderAfterIt() {
         loop.schedule(1, () -> ran.add("first"));
         loop.schedule(2, () -> ran.add("second"));
         process.pause();
@@ -63,7 +63,7 @@ class SimLoopTest {
     }
 
     @Test
-    void aTimerThatFellDueInAPauseCanStillBeCancelledByWhatRunsBeforeIt() {
+    void aTimerThatFellDueDuringAPauseCanBeCancelledByAnEarlierTask() {
         var timers = new ArrayList<Loop.Timer>();
         loop.schedule(1, () -> timers.getFirst().cancel());
         timers.add(loop.schedule(2, () -> ran.add("cancelled")));
@@ -75,7 +75,7 @@ class SimLoopTest {
     }
 
     @Test
-    void nothingOfAKilledProcessEverRuns() {
+    void noTaskOfAKilledProcessRuns() {
         loop.execute(() -> ran.add("queued"));
         loop.schedule(1, () -> ran.add("timer"));
         process.pause();
@@ -87,7 +87,7 @@ class SimLoopTest {
     }
 
     @Test
-    void theSeedOrdersWhatHappensAtOnceTheSameWayEachTime() {
+    void theSeedOrdersSimultaneousEventsDeterministically() {
         assertThat(orderOf(1)).isEqualTo(orderOf(1)).isNotEqualTo(orderOf(2));
     }
 

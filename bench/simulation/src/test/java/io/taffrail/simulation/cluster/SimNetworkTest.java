@@ -17,7 +17,7 @@ class SimNetworkTest {
     private final List<Integer> arrived = new ArrayList<>();
 
     @Test
-    void whatOneNodeSendsAnotherArrivesInOrder() {
+    void messagesBetweenTwoNodesArriveInOrder() {
         IntStream.range(0, 50).forEach(number -> send(1, 2, number));
         runAll();
         assertThat(arrived).hasSize(50).isSorted();
@@ -31,7 +31,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void aCutStopsOneDirectionAndWhatIsUnderWayInIt() {
+    void aNetworkPartitionBlocksOneDirectionIncludingMessagesInFlight() {
         send(1, 2, 1);
         network.cut(1, 2);
         send(1, 2, 2);
@@ -45,7 +45,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void someAreLostAndTheOthersStayInOrder() {
+    void someMessagesAreLostAndTheOthersStayInOrder() {
         network.lose(0.5);
         IntStream.range(0, 50).forEach(number -> send(1, 2, number));
         runAll();
@@ -53,7 +53,7 @@ class SimNetworkTest {
     }
 
     @Test
-    void aProcessThatWasKilledBeforeTheArrivalGetsNothing() {
+    void aProcessKilledBeforeDeliveryReceivesNothing() {
         send(1, 2, 1);
         receiver.kill();
         runAll();

@@ -11,10 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Whatever fails, a webhook finishes every record in the order of its key, and blames only bad
- * ones.
- */
+/** Under any faults, a webhook finishes every record in key order, and blames only bad records. */
 class WebhookSimulationTest {
     private static final int SEEDS = 10;
 

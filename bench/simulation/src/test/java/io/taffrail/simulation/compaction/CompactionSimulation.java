@@ -31,9 +31,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One compacted log on a simulated disk, driven by a seed through appends, compactions in small
- * steps, cuts, retention, restarts and losses of power between any two steps of the disk, next to a
- * model that knows what was appended.
+ * Runs one compacted log on a simulated disk and compares it with a model of the appended records.
+ * A seed drives appends, stepwise compactions, truncations, retention, restarts, and power losses
+ * between any two disk operations.
  */
 public final class CompactionSimulation {
 
@@ -43,7 +43,7 @@ public final class CompactionSimulation {
     private static final Journal.Size JOURNAL = new Journal.Size(3, 16 << 10, 8 << 10);
     private static final int STEPS = 160;
 
-    /** So little that a compaction takes many steps, and sometimes several passes. */
+    /** Small, so that a compaction takes many steps and sometimes several passes. */
     private static final int IO_BYTES = 4096;
 
     private final Random random;
@@ -63,14 +63,14 @@ public final class CompactionSimulation {
     private int leaderEpoch;
     private boolean isBeingCut;
 
-    /** Up to where compactions took the log for replicated. */
+    /** The offset up to which compactions considered the log replicated. */
     private long replicated;
 
     private long replicatedMax;
 
     private long nowMs = 1_000_000;
 
-    /** What a run has met. */
+    /** The events that a run can cover. */
     public enum Event {
         COMPACTED,
         REPLACED,
@@ -92,7 +92,7 @@ public final class CompactionSimulation {
                         random.nextBoolean() ? Long.MAX_VALUE : 60_000,
                         random.nextBoolean() ? 0 : 50_000);
         hasCuts = random.nextInt(3) == 0;
-        // After an unclean election a log may have lost the end of what was compacted.
+        // After an unclean election, a log may have lost the end of its compacted part.
         hasTransactions = !hasCuts && random.nextBoolean();
         boolean hasRetention = random.nextInt(4) == 0;
         config =
@@ -136,7 +136,7 @@ public final class CompactionSimulation {
     }
 
     /**
-     * @return what happened how often
+     * @return the count of each event
      */
     public Map<Event, Integer> run() throws IOException {
         try {
@@ -236,14 +236,16 @@ public final class CompactionSimulation {
                 : log.compactions().begin(dirty, mayDropTombstones, true, limits, nowMs);
     }
 
-    /** Nothing from here on may go: it is not replicated, or of an open transaction. */
+    /**
+     * Records from this offset on must be kept: they are unreplicated or in an open transaction.
+     */
     private long stableOffset() {
         long synced = log.view().syncedOffset();
         log.replicatedUpTo(synced);
         return Math.min(synced, Rows.stableOffset(log.view()));
     }
 
-    /** False when the compaction is over. */
+    /** Returns false when the compaction has ended. */
     private boolean go(LogCompaction compaction) throws IOException {
         switch (compaction.step()) {
             case STEP -> {
@@ -293,7 +295,9 @@ public final class CompactionSimulation {
         model.check(read, shown, startOffset, Rows.stableOffset(view), activeFrom(view), nowMs);
     }
 
-    /** The segment that takes appends loses nothing, but a cut may make a compacted one of it. */
+    /**
+     * The active segment loses no records, but a truncation can make a compacted segment active.
+     */
     private long activeFrom(LogView view) {
         return hasCuts ? Math.max(replicatedMax, replicated) : view.endOffset() - 1;
     }
@@ -346,7 +350,8 @@ public final class CompactionSimulation {
     private void endsAt(long end) {
         model.cutTo(end);
         if (end < replicated) {
-            // After an unclean election, what compaction knew of producers may be cut off too.
+            // After an unclean election, the producer state that compaction relied on may be
+            // truncated too.
             producers.startAnew();
             replicatedMax = Math.max(replicatedMax, replicated);
             replicated = end;
@@ -358,7 +363,7 @@ public final class CompactionSimulation {
         log.maintain(log.view().syncedOffset(), Long.MAX_VALUE, nowMs);
     }
 
-    /** In the end the log is compacted as far as it can be, and copied by a follower. */
+    /** Finally, compacts the log as far as possible and copies it to a follower. */
     private void finish() throws IOException {
         crash();
         producers.endAll(log, leaderEpoch, nowMs);
@@ -376,7 +381,9 @@ public final class CompactionSimulation {
         new FollowerCopy(validator, newId()).check(log, read, producers, leaderEpoch, nowMs);
     }
 
-    /** Appends until a segment closes, and compacts all before it; says up to where. */
+    /**
+     * Appends until a segment rolls, compacts all closed segments, and returns the offset reached.
+     */
     private long compactWhole() throws IOException {
         long from = log.view().endOffset();
         int segments = log.view().segmentCount();
@@ -395,7 +402,7 @@ public final class CompactionSimulation {
             var limits = new CompactionLimits(1 << 16, 0.9, IO_BYTES);
             LogCompaction compaction = log.compactions().begin(dirty, true, true, limits, nowMs);
             while (go(compaction)) {
-                // Each step is another piece of the log.
+                // Each step processes another part of the log.
             }
             dirty = log.compactions().due(stableOffset(), nowMs);
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A compacted log keeps the latest record of each key, whatever happens while it is compacted. */
+/** A compacted log keeps the latest record of each key under any faults during compaction. */
 class CompactionSimulationTest {
 
     private static final int SEEDS = 400;

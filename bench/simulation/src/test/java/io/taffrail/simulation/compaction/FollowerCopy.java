@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
-/** A new replica of a compacted log, which must know all that its leader knows. */
+/** A new replica of a compacted log, which must reach the same state as its leader. */
 final class FollowerCopy {
 
     private final BatchValidator validator;

@@ -20,8 +20,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Idempotent producers that write some keys again and again. With transactions, the second of three
- * keeps its epoch from one to the next, and the third gets a new one with each (KIP-890).
+ * Idempotent producers that repeatedly write a few keys. With transactions, the second of the three
+ * keeps its epoch across transactions, and the third gets a new epoch for each (KIP-890).
  */
 final class KeyedProducers {
 
@@ -37,7 +37,7 @@ final class KeyedProducers {
 
     private record Sent(byte[] batch, short epoch, int records, long lastOffset) {}
 
-    /** Begun by the marker at that offset. */
+    /** An epoch started by the marker at that offset. */
     private record Epoch(int producer, short epoch, long markerOffset) {}
 
     KeyedProducers(Random random, boolean hasTransactions) {
@@ -61,13 +61,13 @@ final class KeyedProducers {
         return epoch;
     }
 
-    /** Appends a batch, and gives its records; none when the log refuses it. */
+    /** Appends a batch and returns its records; empty if the log rejects it. */
     List<Row> append(PartitionLog log, int leaderEpoch, long nowMs) {
         int producer = firstId + random.nextInt(COUNT);
         List<Sent> before = sent.computeIfAbsent(producer, p -> new ArrayList<>());
         long acknowledged = log.view().syncedOffset();
         if (before.stream().filter(each -> each.lastOffset() >= acknowledged).count() >= 4) {
-            // Producers have five under way, of which the oldest may be on the disk already.
+            // Producers have at most five batches in flight, and the oldest may already be on disk.
             return List.of();
         }
         short epoch = epochOf(producer);
@@ -121,7 +121,7 @@ final class KeyedProducers {
                 .toList();
     }
 
-    /** Ends one transaction, if there is one to end. */
+    /** Ends one transaction, if any is open. */
     void endOne(PartitionLog log, int leaderEpoch, long nowMs) {
         end(log, firstId + random.nextInt(COUNT), random.nextBoolean(), leaderEpoch, nowMs);
     }
@@ -154,26 +154,29 @@ final class KeyedProducers {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Others take their place. */
+    /** Replaces the producers with new ones. */
     void startAnew() {
         firstId += COUNT;
         sent.clear();
     }
 
-    /** The log ends there now. */
+    /** Drops the batches beyond the log's new end offset. */
     void recall(long endOffset) {
         sent.values().forEach(all -> all.removeIf(each -> each.lastOffset() >= endOffset));
         epochs.removeIf(each -> each.markerOffset() >= endOffset);
         transactions.cutTo(endOffset);
     }
 
-    /** The last batch of each producer again: the log must know it, also where its records went. */
+    /**
+     * Resends each producer's last batch, which the log must recognize even if its records were
+     * compacted away.
+     */
     void checkRetries(PartitionLog log, int leaderEpoch, long nowMs) {
         sent.forEach((producer, all) -> {
             boolean isKnown =
                     !all.isEmpty()
                             && all.getLast().lastOffset() >= log.view().logStartOffset()
-                            // With a new epoch the producer has had all its answers.
+                            // A producer with a new epoch has received all its responses.
                             && all.getLast().epoch() == epochOf(producer);
             if (isKnown) {
                 checkRetry(all.getLast(), log, leaderEpoch, nowMs);

@@ -24,7 +24,9 @@ final class Rows {
 
     private Rows() {}
 
-    /** As a consumer of committed records does: it goes on behind the last offset of each batch. */
+    /**
+     * Reads like a read_committed consumer, which continues after the last offset of each batch.
+     */
     static List<Row> consumed(LogView log, int maxBytes) throws IOException {
         var rows = new ArrayList<Row>();
         long next = log.logStartOffset();
@@ -46,8 +48,8 @@ final class Rows {
     }
 
     /**
-     * After compaction no marker is left without a record that it is for, unless it waits for its
-     * time: the last record may have gone just now.
+     * After compaction, no marker remains without a record of its transaction unless it is waiting
+     * for its delete horizon: the last record may just have been removed.
      */
     static void checkMarkers(LogView log, long beforeOffset) throws IOException {
         var producers = new HashSet<Long>();
@@ -70,7 +72,7 @@ final class Rows {
         }
     }
 
-    /** As a follower does, which must get every offset in exactly one batch. */
+    /** Reads like a follower, which must get every offset in exactly one batch. */
     static List<ByteBuffer> replicated(LogView log, int maxBytes) throws IOException {
         var fetched = new ArrayList<ByteBuffer>();
         long next = log.logStartOffset();

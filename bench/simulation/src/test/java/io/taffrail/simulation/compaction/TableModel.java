@@ -10,12 +10,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/** Everything that was appended, and what of it a compacted log may leave out. */
+/** All appended records, and which of them a compacted log may omit. */
 final class TableModel {
 
     private final List<Row> rows = new ArrayList<>();
 
-    /** Where each key last stood when it was cut off; what is older may have gone for it. */
+    /**
+     * The last offset of each key that was truncated; older records may have been compacted away
+     * because of it.
+     */
     private final Map<String, Long> cutOff = new HashMap<>();
 
     private CompactionRules rules;
@@ -42,11 +45,10 @@ final class TableModel {
     }
 
     /**
-     * Judges what a reader gets.
-     *
-     * @param shown what committed records are
+     * Verifies the records that a reader gets.
+     * @param shown which records are committed
      * @param stopOffset where the reader had to stop
-     * @param closedOffset where the segment begins that takes appends, which loses nothing
+     * @param closedOffset the base offset of the active segment, which loses no records
      */
     void check(
             List<Row> read,
@@ -95,7 +97,7 @@ final class TableModel {
         }
     }
 
-    /** After two whole compactions there is one record of each key, and no old tombstone. */
+    /** After two full compactions, there is one record per key and no old tombstone. */
     static void checkIsCompact(List<Row> read, long cleanOffset, long datedOffset) {
         var keys = new HashSet<String>();
         for (Row row : read) {

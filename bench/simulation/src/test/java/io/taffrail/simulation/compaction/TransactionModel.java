@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which transactions were written to a log, and how each has ended. */
+/** The transactions written to a log, and their outcomes. */
 final class TransactionModel {
 
     private final List<Step> steps = new ArrayList<>();
@@ -24,12 +24,11 @@ final class TransactionModel {
     }
 
     /**
-     * What readers of committed records may know.
-     *
-     * @param stableOffset where they stop at the earliest
-     * @param stableOffsetMax where they stop at the latest: it is a later offset only where the
-     *     first records of an open transaction were deleted
-     * @param abortedOffsets of records that they never see
+     * What read_committed consumers may see.
+     * @param stableOffset the earliest offset at which they stop
+     * @param stableOffsetMax the latest offset at which they stop; it is later only if the first
+     * records of an open transaction were deleted
+     * @param abortedOffsets the offsets of records that they never see
      */
     record Standing(long stableOffset, long stableOffsetMax, Set<Long> abortedOffsets) {
 
@@ -65,9 +64,9 @@ final class TransactionModel {
     }
 
     /**
-     * @param startOffset of the log
-     * @param endOffset of the log
-     * @param replicatedOffset no marker counts from here on
+     * @param startOffset the log start offset
+     * @param endOffset the log end offset
+     * @param replicatedOffset markers from this offset on do not count
      */
     Standing standing(long startOffset, long endOffset, long replicatedOffset) {
         Map<Integer, List<Step>> open = new HashMap<>();

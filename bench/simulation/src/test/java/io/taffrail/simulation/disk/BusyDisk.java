@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.random.RandomGenerator;
 
-/** A disk that lets somebody else do something before a sync of a segment returns. */
+/** A disk that runs another action before a segment's sync returns. */
 public final class BusyDisk extends SimDisk {
 
     private static final Runnable NOTHING = () -> {};

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.random.RandomGenerator;
 
-/** A disk that says it has synced and has not: proof that the checker would notice. */
+/** A disk that reports syncs that it has not done, to prove that the checker detects this. */
 public final class LyingDisk extends SimDisk {
 
     public LyingDisk(RandomGenerator chance) {
@@ -13,7 +13,7 @@ public final class LyingDisk extends SimDisk {
 
     @Override
     protected void syncFile(Path path, SimInode inode) throws IOException {
-        // Only about records: a start must get as far as looking at them.
+        // Only for log files, so that recovery gets far enough to read the records.
         if (!path.toString().endsWith(".log")) {
             super.syncFile(path, inode);
         }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.random.RandomGenerator;
 
-/** A disk that loses power between two of its steps: nothing works from then on until a crash. */
+/** A disk that loses power between two operations. All later operations fail until a crash. */
 public final class MortalDisk extends SimDisk {
 
     private int stepsLeft = -1;
@@ -13,7 +13,7 @@ public final class MortalDisk extends SimDisk {
         super(chance);
     }
 
-    /** Lets that many changes of names and syncs happen, and no more. */
+    /** Allows only that many more directory changes and syncs. */
     public void losePowerAfter(int steps) {
         stepsLeft = steps;
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever fails, what a gateway acknowledges is stored once, and can be read. */
+/** Under any faults, the records that a gateway acknowledges are stored once and are readable. */
 class GatewaySimulationTest {
 
     private static final int SEEDS = 15;
@@ -36,8 +36,8 @@ class GatewaySimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "a sequence is reused after an unknown outcome, kernel.fault.Rejection, mayHaveAppended, NOTHING",
-        "an invalid record fails its whole batch, kernel.fault.Rejection, isInvalidBatch, NOTHING",
+        "a sequence is reused after an unknown outcome, kernel.fault.ErrorCode, mayHaveAppended, NOTHING",
+        "an invalid record fails its whole batch, kernel.fault.ErrorCode, isInvalidBatch, NOTHING",
         "an empty fetch means that there is no record, gateway.link.ReadCursor, isAtEnd, TRUE",
         "keys are forgotten in a restart, gateway.idempotency.KeyShard, load, NOTHING",
         "a table responds before it has read the log, gateway.table.TopicTable, endOf, NOTHING",

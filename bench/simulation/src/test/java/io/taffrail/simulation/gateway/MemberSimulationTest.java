@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever fails, a consumer skips no record. */
+/** Under any faults, a consumer skips no record. */
 class MemberSimulationTest {
     private static final int SEEDS = 18;
 
@@ -73,7 +73,7 @@ class MemberSimulationTest {
         "a socket commits in a recreated topic, consume.MemberPartitions, replacesDeleted, NOTHING, 16",
         "a REST consumer commits in a recreated topic, consume.MemberPartitions, isOfDeleted, NOTHING, 90",
     })
-    void findsFurtherPlantedBugs(
+    void findsAdditionalPlantedBugs(
             String what, String className, String method, Behaviour behaviour, long first)
             throws Exception {
         findsAPlantedBug(what, className, method, behaviour, first);

@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.simulation.cluster.SimLoop;
 import io.taffrail.simulation.cluster.SimProcess;
 import io.taffrail.simulation.cluster.SimScheduler;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** One member, and a coordinator that tells everything to whoever says everything, as Kafka's. */
+/** One member, and a coordinator that, like Kafka's, sends a full response to a full heartbeat. */
 class GroupMemberTest implements GroupCalls, GroupMember.Listener {
 
     private static final long S = 1_000_000_000;
@@ -40,7 +40,7 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
         heartbeats.add(heartbeat);
         if (isGroupGone.test(heartbeat)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.GROUP_ID_NOT_FOUND, "group billing does not exist"));
+                    Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "group billing does not exist"));
         }
         boolean isTold = heartbeat.owned() != null || !told.equals(assigned);
         told = assigned;
@@ -49,7 +49,7 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     }
 
     @Test
-    void whoHasNothingToSaySendsOneHeartbeatInEachInterval() {
+    void anIdleMemberSendsOneHeartbeatPerInterval() {
         assigned = Set.of(FIRST);
         start();
         run(60);
@@ -62,7 +62,7 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     }
 
     @Test
-    void anAssignmentOfNothingIsConfirmedOnce() {
+    void anEmptyAssignmentIsConfirmedOnce() {
         start();
         run(60);
 
@@ -71,7 +71,7 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     }
 
     @Test
-    void eachChangeIsTakenAndConfirmed() {
+    void eachChangeIsAppliedAndConfirmed() {
         assigned = Set.of(FIRST);
         start();
         run(10);
@@ -86,11 +86,11 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     }
 
     @Test
-    void aMemberWhoseGroupHasGoneMeanwhileJoinsAgain() {
+    void aMemberWhoseGroupWasDeletedRejoins() {
         assigned = Set.of(FIRST);
         start();
         run(10);
-        // Until somebody joins it.
+        // The group is missing until a member joins it.
         isGroupGone =
                 heartbeat -> {
                     if (heartbeat.memberEpoch() == GroupCalls.JOINING) {
@@ -107,7 +107,7 @@ class GroupMemberTest implements GroupCalls, GroupMember.Listener {
     }
 
     @Test
-    void whoMayNotJoinIsNoMember() {
+    void aClientThatMayNotJoinIsNotAMember() {
         isGroupGone = heartbeat -> true;
         start();
         run(10);

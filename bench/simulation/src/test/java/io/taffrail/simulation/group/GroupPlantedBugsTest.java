@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The simulation of groups finds the bugs that are planted in coordinators and their members. */
+/** The group simulation finds bugs planted in coordinators and members. */
 @Tag("slow")
 class GroupPlantedBugsTest {
 

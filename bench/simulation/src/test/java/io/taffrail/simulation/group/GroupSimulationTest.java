@@ -8,19 +8,19 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever fails, a partition has one owner, offsets never go back, and rebalances end. */
+/** Under any faults, a partition has one owner, offsets never decrease, and rebalances end. */
 class GroupSimulationTest {
 
     private static final int SEEDS = 200;
 
     @Test
-    void groupsKeepTheirPromisesWhateverFails() {
+    void groupInvariantsHoldWhateverFails() {
         Seeds.assertCovered(runSeeds(0, SEEDS), CoveredGroupPath.values());
     }
 
     @Test
     @Tag("swarm")
-    void groupsKeepTheirPromisesInASwarm() {
+    void groupInvariantsHoldInASwarm() {
         Seeds.assertCovered(
                 runSeeds(SEEDS, Integer.getInteger("seeds", 20_000)), CoveredGroupPath.values());
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Faults that the product once had are planted again, and the simulation must find each. */
+/** The simulation must find each of these planted regressions. */
 @Tag("slow")
 class OperatorPlantedBugsTest {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever an operator does while the cluster fails, no record is lost and none returns. */
+/** Under any operator actions and faults, no record is lost and no deleted record reappears. */
 class OperatorSimulationTest {
 
     private static final int SEEDS = 60;

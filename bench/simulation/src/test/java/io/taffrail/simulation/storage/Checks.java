@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
 
-/** Holds what the log shows against the model; changes neither. */
+/** Compares the log with the model, without modifying either. */
 final class Checks {
 
     private final Stage stage;
@@ -37,7 +37,7 @@ final class Checks {
         require(view.syncedOffset() <= view.endOffset(), "synced beyond the end");
     }
 
-    /** Some bytes from somewhere. */
+    /** Checks a read of a random range. */
     void read() throws IOException {
         if (stage.hasFailed()) {
             return;
@@ -59,7 +59,7 @@ final class Checks {
                 "reading beyond the end is not out of range");
     }
 
-    /** Every batch of the model from the log's start on must be there. */
+    /** Every batch of the model from the log start offset on must be present. */
     void whole() throws IOException {
         LogView view = stage.view();
         long offset = view.logStartOffset();
@@ -78,7 +78,7 @@ final class Checks {
         timestampLookup();
     }
 
-    /** What readers of committed records get, when all markers are replicated. */
+    /** Checks what read_committed consumers get when all markers are replicated. */
     void committed() throws IOException {
         if (stage.hasTransactions && !stage.hasFailed()) {
             stage.log().replicatedUpTo(Long.MAX_VALUE);

@@ -7,13 +7,13 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** What producers send to a leader: new batches, several in a turn, and old ones once more. */
+/** The appends that producers send to a leader: new batches, several per write, and retries. */
 final class ClientAppends {
 
     private final Stage stage;
@@ -78,12 +78,12 @@ final class ClientAppends {
                 model.append(batch, stage.view().logStartOffset());
             }
             case Refused refused -> {
-                Rejection reason = refused.rejected().reason();
-                boolean isFollowUp = reason == Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER;
+                ErrorCode reason = refused.rejected().reason();
+                boolean isFollowUp = reason == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER;
                 require(
                         stage.hasFailed()
                                 || stage.isDiskFull()
-                                        && (reason == Rejection.KAFKA_STORAGE_ERROR || isFollowUp),
+                                        && (reason == ErrorCode.KAFKA_STORAGE_ERROR || isFollowUp),
                         "refused on a healthy disk: " + refused);
                 if (!stage.hasFailed()) {
                     stage.mark(Mark.DISK_FULL);
@@ -93,7 +93,7 @@ final class ClientAppends {
         }
     }
 
-    /** One of the producer's last five batches again: the log must know it. */
+    /** Resends one of the producer's last five batches, which the log must recognize. */
     void retryOldBatch() {
         retry(producers.any(), Mark.DUPLICATE_ANSWERED);
     }

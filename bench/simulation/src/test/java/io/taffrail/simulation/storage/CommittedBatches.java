@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Holds what consumers of committed records get against what the model says of transactions. */
+/** Compares what read_committed consumers get with the model's transactions. */
 final class CommittedBatches {
 
     private final LogModel model;
@@ -27,7 +27,7 @@ final class CommittedBatches {
     }
 
     /**
-     * @param view in which every marker counts
+     * @param view a view in which every marker is replicated
      */
     void check(LogView view) throws IOException {
         long start = view.logStartOffset();
@@ -56,7 +56,7 @@ final class CommittedBatches {
                 "readers of committed records get " + shown + ", and not " + expected);
     }
 
-    /** Where the first records of an open transaction were deleted, the next ones count. */
+    /** If the first records of an open transaction were deleted, its next records count. */
     private static void checkStop(LogView view, long stop, Map<Long, List<Stored>> open) {
         long earliest = view.endOffset();
         long latest = view.endOffset();

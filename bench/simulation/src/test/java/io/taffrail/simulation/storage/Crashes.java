@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 
-/** Ends the process, in order or not, starts the next one, and judges what it recovered. */
+/** Stops the process, cleanly or not, restarts it, and verifies the recovered log. */
 final class Crashes {
 
     private final Stage stage;
@@ -55,7 +55,7 @@ final class Crashes {
         checkRecovered();
     }
 
-    /** Power is lost, or only the process is killed and the page cache survives it. */
+    /** Either power is lost, or only the process is killed and the page cache survives. */
     void crash() throws IOException {
         stage.freeDisk();
         boolean isKill = !stage.hasFailed() && random.nextInt(3) == 0;
@@ -107,13 +107,13 @@ final class Crashes {
         syncs.forget();
     }
 
-    /** Somebody deletes an index or the epochs, which the batches can tell again. */
+    /** Deletes an index or the epoch checkpoint, which can be rebuilt from the batches. */
     private void loseAFile() throws IOException {
         List<Path> derived =
                 stage.disk.allFiles().stream()
                         .filter(each ->
                                 each.toString().endsWith("index")
-                                                // None is there where nothing was aborted.
+                                                // This index does not exist if nothing was aborted.
                                                 && !each.toString().endsWith(".txnindex")
                                         || each.endsWith("leader-epoch-checkpoint"))
                         .toList();
@@ -123,7 +123,7 @@ final class Crashes {
         }
     }
 
-    /** Beyond what was synced, each batch must be one that was written or one that was refused. */
+    /** Beyond the synced offset, each batch must be one that was written or rejected. */
     private void adoptTail(long from, long end) throws IOException {
         List<Stored> written = model.forgetFrom(from);
         long offset = Math.max(from, stage.view().logStartOffset());
@@ -153,7 +153,7 @@ final class Crashes {
     private void checkRecovered() throws IOException {
         long start = stage.view().logStartOffset();
         if (start == stage.view().endOffset()) {
-            // A fresh start that was cut short may leave an empty log with an earlier end.
+            // An interrupted log reset may leave an empty log with an earlier end offset.
             model.durableStart(Math.min(start, model.durableStart()));
         }
         require(

@@ -4,14 +4,14 @@ import static io.taffrail.simulation.cluster.Violation.require;
 
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** What a follower's log is given as it comes from a leader: numbered, and several at once. */
+/** The appends to a follower's log: several batches at once, with the leader's offsets. */
 final class FollowerAppends {
 
     private final Stage stage;
@@ -24,7 +24,10 @@ final class FollowerAppends {
         this.model = stage.model;
     }
 
-    /** Some batches, the last perhaps cut off, after something that the log must refuse. */
+    /**
+     * Appends some batches, the last possibly incomplete, after offering data that the log must
+     * reject.
+     */
     void append() {
         if (stage.hasFailed()) {
             return;
@@ -39,7 +42,7 @@ final class FollowerAppends {
         long end = stage.view().endOffset();
         for (ByteBuffer batch : batches) {
             Stored sent = Stored.of(batch);
-            // On a full disk the first ones may have gone in before a roll, and the rest not.
+            // On a full disk, only the batches before a roll may have been written.
             if (sent.lastOffset() < end) {
                 model.add(sent);
             } else {
@@ -57,8 +60,8 @@ final class FollowerAppends {
     }
 
     /**
-     * @param whole takes the batches that were not cut off
-     * @return their bytes, and those of the one that was
+     * @param whole receives the complete batches
+     * @return their bytes, followed by those of the incomplete one
      */
     private ByteBuffer fetch(List<ByteBuffer> whole) {
         var fetched = ByteBuffer.allocate(64 * 1024);
@@ -90,7 +93,7 @@ final class FollowerAppends {
         return stage.producers.batch(producer, recordCount, stage.nowMs());
     }
 
-    /** What it has already, or bytes that were damaged on their way. */
+    /** Offers a batch that the log already has, or bytes that were corrupted in transit. */
     private void offerWhatItMustRefuse() {
         if (model.isEmpty()) {
             return;
@@ -102,7 +105,7 @@ final class FollowerAppends {
         }
         long end = stage.view().endOffset();
         AppendResult result = stage.log().appendAsFollower(ByteBuffer.wrap(bytes), stage.nowMs());
-        Rejection expected = isDamaged ? Rejection.CORRUPT_MESSAGE : Rejection.OFFSET_OUT_OF_RANGE;
+        ErrorCode expected = isDamaged ? ErrorCode.CORRUPT_MESSAGE : ErrorCode.OFFSET_OUT_OF_RANGE;
         require(
                 result instanceof Refused refused && refused.rejected().reason() == expected,
                 "a follower was given what it must refuse, and said " + result);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a journal keeps for logs, on a disk that forgets all that was not synced. */
+/** The journal's guarantees, on a disk that loses all unsynced data. */
 class JournalTest {
 
     private static final Path ROOT = Path.of("/data");
@@ -46,7 +46,7 @@ class JournalTest {
     private PartitionLog orders;
     private PartitionLog payments;
 
-    /** Of what was not synced, a power loss leaves nothing. */
+    /** Makes a power loss drop all unsynced data. */
     private static final class ForgetsAll extends Random {
         @Override
         public int nextInt(int bound) {
@@ -127,7 +127,7 @@ class JournalTest {
     }
 
     @Test
-    void whatWasMadeDurableTogetherIsThereAfterAPowerLoss() throws IOException {
+    void aGroupCommitSurvivesAPowerLoss() throws IOException {
         append(orders, 3);
         append(payments, 2);
         syncTogether(orders, payments);
@@ -141,7 +141,7 @@ class JournalTest {
     }
 
     @Test
-    void whatWasPutBackSurvivesTheNextPowerLoss() throws IOException {
+    void replayedRecordsSurviveTheNextPowerLoss() throws IOException {
         append(orders, 3);
         syncTogether(orders);
         directory.checkpoint(name -> -1);
@@ -153,7 +153,7 @@ class JournalTest {
     }
 
     @Test
-    void whatWasNotSyncedIsNotThere() throws IOException {
+    void unsyncedRecordsAreLost() throws IOException {
         append(orders, 3);
         syncTogether(orders);
         append(orders, 5);
@@ -164,7 +164,7 @@ class JournalTest {
     }
 
     @Test
-    void theFilesGoRoundAndNothingIsLost() throws IOException {
+    void filesAreReusedWithoutLosingRecords() throws IOException {
         for (int i = 0; i < 100; i++) {
             append(orders, 10);
             append(payments, 10);
@@ -179,7 +179,7 @@ class JournalTest {
     }
 
     @Test
-    void aFileThatIsBegunAgainWhileItIsSettledKeepsWhatItHasSince() throws IOException {
+    void aFileThatIsReusedWhileItIsSettledKeepsItsNewFrames() throws IOException {
         commit(orders, FRAMES_OF_A_FILE);
         commit(payments, 1);
         assertThat(directory.journal().isToBeSettled()).isTrue();
@@ -250,7 +250,7 @@ class JournalTest {
     }
 
     @Test
-    void whatALogDroppedDoesNotComeBack() throws IOException {
+    void truncatedRecordsAreNotReplayed() throws IOException {
         append(orders, 1, 1, new byte[50]);
         syncAlone(orders);
         append(orders, 3, 1, new byte[50]);
@@ -266,7 +266,7 @@ class JournalTest {
     }
 
     @Test
-    void aSyncThatWasBegunBeforeACutStaysOutOfTheJournal() throws IOException {
+    void aSyncStartedBeforeATruncationStaysOutOfTheJournal() throws IOException {
         append(orders, 3);
         SyncTask begun = orders.beginSync();
         orders.truncateTo(1, NOW_MS);
@@ -275,7 +275,7 @@ class JournalTest {
     }
 
     @Test
-    void aLogThatWasDeletedLeavesNothingToTheNextOfItsName() throws IOException {
+    void aDeletedLogIsNotReplayedIntoANewLogOfTheSameName() throws IOException {
         append(orders, 3);
         syncTogether(orders);
         directory.deleteLog(ORDERS);
@@ -304,7 +304,7 @@ class JournalTest {
     }
 
     @Test
-    void aFullDiskSendsEachLogToItsOwnFiles() throws IOException {
+    void onAFullDiskEachLogSyncsItsOwnFiles() throws IOException {
         append(orders, 3);
         disk.capacityBytes(disk.usedBytes());
 
@@ -319,7 +319,7 @@ class JournalTest {
     }
 
     @Test
-    void aCleanStopLeavesNoJournal() throws IOException {
+    void aCleanShutdownLeavesNoJournal() throws IOException {
         append(orders, 3);
         syncTogether(orders);
         directory.closeLog(ORDERS);
@@ -344,7 +344,7 @@ class JournalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 60, 200, 4099})
-    void aDamagedJournalIsToldAndNotPutBack(int damagedByte) throws IOException {
+    void aDamagedJournalIsReportedAndNotReplayed(int damagedByte) throws IOException {
         for (int i = 0; i < 2; i++) {
             append(orders, 3);
             append(payments, 3);
@@ -372,12 +372,12 @@ class JournalTest {
     }
 
     @Test
-    void aRecordThatLooksLikeAFrameIsNotTakenForOne() throws IOException {
+    void aRecordThatLooksLikeAFrameIsNotMistakenForOne() throws IOException {
         append(orders, 3);
         syncTogether(orders);
         byte[] frame = new byte[4096];
         disk.open(journalFile(0)).read(ByteBuffer.wrap(frame), 0);
-        // Of another journal, as whoever produces cannot know the id of this one.
+        // The frame is from another journal, because a producer cannot know the ID of this one.
         losePowerAndStart();
         append(orders, 1);
         syncAlone(orders);
@@ -392,7 +392,7 @@ class JournalTest {
     }
 
     @Test
-    void whatRetentionRemovedIsNotPutBack() throws IOException {
+    void segmentsDeletedByRetentionAreNotReplayed() throws IOException {
         append(orders, 3);
         syncTogether(orders);
         orders.truncateFullyAndStartAt(100, NOW_MS);

@@ -9,22 +9,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log must be: a plain list of everything that was ever appended and neither lost nor cut,
- * in order. It knows nothing of disks, segments and indexes, which is why it can judge them.
+ * The expected log: an ordered list of all batches that were appended and neither lost nor
+ * truncated. It is independent of disks, segments and indexes, so it can verify them.
  */
 final class LogModel {
 
     private final ArrayList<Stored> batches = new ArrayList<>();
 
-    /** Refused with their bytes perhaps on the disk already: these may come back after a crash. */
+    /** Rejected batches whose bytes may already be on disk, and may reappear after a crash. */
     private final ArrayList<Stored> takenBack = new ArrayList<>();
 
     private long synced;
 
-    /** Where the log began when it was last emptied. */
+    /** The log start offset when the log was last emptied. */
     private long base;
 
-    /** No record before it may ever be shown again. */
+    /** No record before it may ever be visible again. */
     private long durableStart;
 
     List<Stored> batches() {
@@ -56,7 +56,7 @@ final class LogModel {
         durableStart = offset;
     }
 
-    /** As a leader's log takes it, from a producer whose sequence must go on. */
+    /** Appends as a leader does, and requires the producer's next sequence. */
     void append(ByteBuffer batch, long logStartOffset) {
         Stored added = Stored.of(batch);
         boolean hasSequence = added.producerId() >= 0 && added.marker() == null;
@@ -77,22 +77,22 @@ final class LogModel {
         batches.add(added);
     }
 
-    /** As a follower's log takes it, or a recovery finds it: judged elsewhere. */
+    /** Adds a batch that a follower appended or recovery found; it is verified elsewhere. */
     void add(Stored batch) {
         batches.add(batch);
     }
 
-    /** The client has an error, not a promise: a crash may bring the batch back. */
+    /** The client got an error, which guarantees nothing: a crash may restore the batch. */
     void takeBack(Stored batch) {
         takenBack.add(batch);
     }
 
-    /** A crash before a cut is synced brings the old tail back, which replication expects. */
+    /** A crash before a truncation is synced restores the old tail, which replication expects. */
     void takeBackAll() {
         takenBack.addAll(batches);
     }
 
-    /** After a crash, what came back is in the model, and the rest is gone from the disk. */
+    /** After a crash, restored batches are in the model, and the rest are gone from the disk. */
     void forgetTakenBack() {
         takenBack.clear();
     }
@@ -113,9 +113,8 @@ final class LogModel {
     }
 
     /**
-     * Forgets what lies beyond an offset, for the log to tell it again.
-     *
-     * @return what there was before, all of it
+     * Removes the batches beyond an offset, so that they can be reloaded from the log.
+     * @return all batches from before the call
      */
     List<Stored> forgetFrom(long offset) {
         var before = List.copyOf(batches);
@@ -123,10 +122,10 @@ final class LogModel {
         return before;
     }
 
-    /** What was recovered is on the disk. */
+    /** Recovered data is durable. */
     void recoveredTo(long endOffset) {
         if (batches.isEmpty()) {
-            // A fresh start whose sync failed has taken effect all the same, or has not.
+            // A log reset whose sync failed may or may not have taken effect.
             base = endOffset;
         }
         synced = endOffset;
@@ -141,7 +140,7 @@ final class LogModel {
         throw new Violation("the log has a batch at offset " + firstOffset + " that nobody wrote");
     }
 
-    /** The first batch from an offset on with a record of that time or a later one. */
+    /** The first batch from an offset on that has a record with at least that timestamp. */
     @Nullable Stored firstSince(long timestamp, long fromOffset) {
         for (Stored batch : batches) {
             if (batch.maxTimestamp() >= timestamp && batch.firstOffset() >= fromOffset) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Those who write: a few idempotent producers, numbered from 0, and some without a number (-1). In
- * some runs all but the first write in transactions.
+ * A few idempotent producers, numbered from 0, and some without an ID (-1). In some runs, all but
+ * the first use transactions.
  */
 final class Producers {
 
@@ -24,7 +24,7 @@ final class Producers {
         this.haveTransactions = haveTransactions;
     }
 
-    /** Whether the next batch is one that ends a transaction. */
+    /** Whether the next batch is a transaction marker. */
     boolean wantMarker() {
         return haveTransactions && random.nextInt(4) == 0;
     }
@@ -62,7 +62,9 @@ final class Producers {
         return writer.build();
     }
 
-    /** They would find out what was refused or lost; here they go on from what the log has. */
+    /**
+     * Real producers would detect rejected or lost batches; these continue from the log's state.
+     */
     void recall(LogModel model) {
         for (int producer = 0; producer < COUNT; producer++) {
             nextSequence[producer] = 0;

@@ -19,14 +19,15 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * What all parts of a run share: the log, the disk below it, the clock, the chance, the model and
- * the marks. A part draws from {@link #random} in an order that is part of what a seed means.
+ * The state shared by all parts of a run: the log, its disk, the clock, the random generator, the
+ * model and the coverage marks. The order of draws from {@link #random} is part of what a seed
+ * means.
  */
 final class Stage {
 
     static final PartitionName PARTITION = new PartitionName("orders", 0);
 
-    /** So small that it goes round within a run. */
+    /** Small, so that the journal wraps around within a run. */
     private static final Journal.Size JOURNAL = new Journal.Size(3, 8 << 10, 8 << 10);
 
     private static final Path ROOT = Path.of("/data");
@@ -42,7 +43,7 @@ final class Stage {
     final boolean hasRetention;
     final boolean hasTransactions;
 
-    /** Syncs come one after the other and segments are long, so that the journal fills up. */
+    /** Syncs are frequent and segments are long, so that the journal fills up. */
     final boolean isSteady;
 
     private final LogConfig config;
@@ -60,7 +61,7 @@ final class Stage {
     Stage(long seed, Function<Random, SimDisk> disks) throws IOException {
         random = new Random(seed);
         disk = disks.apply(new Random(seed ^ 0x5DEECE66DL));
-        // Without a draw, so that the other seeds mean what they always have.
+        // Derived without a random draw, so that existing seeds keep their meaning.
         hasTransactions = seed % 3 == 0;
         reserveBytes = seed % 5 == 0 ? 4096 : 0;
         openFilesMax = seed % 2 == 0 ? 2 : 100;
@@ -78,7 +79,7 @@ final class Stage {
         open();
     }
 
-    /** As a process does that starts on what the disk has. */
+    /** Opens the log as a starting process does. */
     void open() throws IOException {
         directory =
                 LogDirectory.open(

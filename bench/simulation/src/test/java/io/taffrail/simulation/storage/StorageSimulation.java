@@ -9,9 +9,10 @@ import java.util.Random;
 import java.util.function.Function;
 
 /**
- * One partition log on a simulated disk, driven by a seed through appends, syncs, crashes, full
- * disks, failing syncs, truncation and retention, next to a model that is a plain list of batches.
- * After each step, and above all after each recovery, the log must be what the model allows.
+ * Runs one partition log on a simulated disk and compares it with a model that is a plain list of
+ * batches. A seed drives appends, syncs, crashes, full disks, failing syncs, truncation and
+ * retention. After each step, and especially after each recovery, the log must be in a state that
+ * the model allows.
  */
 final class StorageSimulation {
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the disk does, what was synced is there afterwards, once, in order and unchanged. */
+/** Under any disk faults, synced records survive once, in order and unchanged. */
 class StorageSimulationTest {
 
     private static final int SEEDS = 500;

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A batch as the log stored it.
- *
- * @param marker what it says, if it ends a transaction
+ * @param marker its transaction marker, if it has one
  */
 record Stored(
         long firstOffset,
@@ -38,12 +37,12 @@ record Stored(
                 header.isControl() ? TransactionMarker.in(ByteBuffer.wrap(bytes), 0) : null);
     }
 
-    /** The log numbers a batch where it lies, so this is asked after the append. */
+    /** Call after the append, because the log assigns offsets in place. */
     static Stored of(ByteBuffer batch) {
         return of(Arrays.copyOf(batch.array(), batch.limit()));
     }
 
-    /** Whether it has records of that producer, and so sequences. */
+    /** Whether it has records, and therefore sequences, of that producer. */
     boolean isOf(long producer) {
         return producerId == producer && marker == null;
     }

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes things durable, in steps with room between them: begun, run, completed. */
+/**
+ * Syncs the log in three separate steps, so that other actions can interleave: begin, run,
+ * complete.
+ */
 final class Syncs {
 
     private final Stage stage;
@@ -25,12 +28,12 @@ final class Syncs {
         return running == null;
     }
 
-    /** Begun, and the disk has not been asked yet. */
+    /** Whether a sync has begun but not run yet. */
     boolean isWaiting() {
         return running != null && !isTaskDone;
     }
 
-    /** The process that began it is gone. */
+    /** Drops the sync, because its process has ended. */
     void forget() {
         running = null;
     }
@@ -56,7 +59,7 @@ final class Syncs {
         }
     }
 
-    /** By the log's own files, or by the journal when that can take it. */
+    /** Syncs through the journal if possible, otherwise through the log's own files. */
     private void commit(SyncTask task) throws IOException {
         Journal journal = stage.directory().journal();
         if (stage.random.nextInt(4) > 0 && journal.commit(List.of(task)) > 0) {
@@ -110,7 +113,7 @@ final class Syncs {
         stage.mark(Mark.SYNC_FAILED);
     }
 
-    /** As after the deletion of another log. */
+    /** Erases the journal, as after the deletion of another log. */
     private void erase() {
         try {
             stage.directory().journal().requestErasure();

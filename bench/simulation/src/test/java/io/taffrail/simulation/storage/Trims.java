@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 
-/** Takes records away: at the front by age, size or request, at the back as replication does. */
+/**
+ * Removes records: from the start by age, size or request, and from the end as replication does.
+ */
 final class Trims {
 
     private final Stage stage;
@@ -49,7 +51,7 @@ final class Trims {
         }
     }
 
-    /** As DeleteRecords asks, at a boundary of batches. */
+    /** Deletes records as DeleteRecords does, at a batch boundary. */
     void deleteRecords() {
         long start = stage.view().logStartOffset();
         List<Stored> durable =
@@ -66,7 +68,7 @@ final class Trims {
         stage.mark(Mark.RECORDS_DELETED);
     }
 
-    /** A follower that was away for so long that its leader has nothing older to give. */
+    /** Simulates a follower that has fallen behind its leader's log start offset. */
     private void startAnew() throws IOException {
         syncs.syncAll();
         if (stage.hasFailed()) {

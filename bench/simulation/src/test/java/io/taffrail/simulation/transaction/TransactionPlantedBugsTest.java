@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The simulation of transactions finds the bugs that are planted in coordinators and brokers. */
+/** The transaction simulation finds bugs planted in coordinators and brokers. */
 @Tag("slow")
 class TransactionPlantedBugsTest {
 

@@ -9,34 +9,34 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever fails, a transaction is seen whole or not at all, and none stays open. */
+/** Under any faults, a transaction is visible entirely or not at all, and none stays open. */
 class TransactionSimulationTest {
 
     private static final int SEEDS = 50;
     private static final long ONE_CLIENT = 3;
 
     @Test
-    void transactionsAreWholeWhateverFails() {
+    void transactionsAreAtomicWhateverFails() {
         run(0, SEEDS);
     }
 
     @Test
     @Tag("swarm")
-    void transactionsAreWholeInASwarm() {
+    void transactionsAreAtomicInASwarm() {
         run(SEEDS, Integer.getInteger("seeds", 10_000));
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
-    void aDeathAtAnyStepLeavesNoTransactionInHalf(Victim victim) {
+    void aCrashAtAnyStepLeavesNoPartialTransaction(Victim victim) {
         dieAtEach(victim, 53);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("swarm")
-    void aDeathAtEverySingleStepLeavesNoTransactionInHalf(Victim victim) {
+    void aCrashAtEverySingleStepLeavesNoPartialTransaction(Victim victim) {
         dieAtEach(victim, 1);
     }
 

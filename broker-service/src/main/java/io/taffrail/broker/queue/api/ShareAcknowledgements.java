@@ -7,7 +7,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.Exchange;
@@ -55,7 +55,7 @@ final class ShareAcknowledgements {
             invalid.put(
                     key,
                     new Rejected(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "the acknowledgement of offsets %d to %d is invalid: send ascending ranges, each with one type or one per offset, from 0 to %d"
                                     .formatted(first, last, codeMax)));
             return;
@@ -83,11 +83,11 @@ final class ShareAcknowledgements {
         }
         if (topic == null) {
             return new Rejected(
-                    Rejection.UNKNOWN_TOPIC_ID, "there is no topic with id " + key.topicId());
+                    ErrorCode.UNKNOWN_TOPIC_ID, "there is no topic with id " + key.topicId());
         }
         exchange.noteLack();
         return new Rejected(
-                Rejection.TOPIC_AUTHORIZATION_FAILED, "READ on the topic is required: add an ACL");
+                ErrorCode.TOPIC_AUTHORIZATION_FAILED, "READ on the topic is required: add an ACL");
     }
 
     /** Completes when all are replicated or have failed. */
@@ -112,8 +112,8 @@ final class ShareAcknowledgements {
 
     static short code(Rejected error) {
         return ErrorTable.code(
-                error.reason() == Rejection.GROUP_ID_NOT_FOUND
-                        ? Rejection.INVALID_RECORD_STATE
+                error.reason() == ErrorCode.GROUP_ID_NOT_FOUND
+                        ? ErrorCode.INVALID_RECORD_STATE
                         : error.reason());
     }
 }

@@ -6,7 +6,7 @@ import io.taffrail.broker.queue.Queues;
 import io.taffrail.broker.queue.state.Demand;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -50,8 +50,8 @@ final class ShareFetchHandler implements ApiHandler {
     private static final int WAIT_MS_MAX = 60_000;
 
     /**
-     * In record_limit mode, a consumer fetches from one broker at a time, so an empty one must not
-     * keep it.
+     * In record_limit mode, a consumer fetches from one broker at a time, so a broker without
+     * records must not block it.
      */
     private static final int ROTATING_WAIT_MS_MAX = 50;
 
@@ -221,7 +221,7 @@ final class ShareFetchHandler implements ApiHandler {
                                 | request.maxWaitMs())
                         != 0) {
             return new Rejected(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "a request that renews locks cannot fetch: set its limits and its wait to 0");
         }
         if (request.shareSessionEpoch() != ShareSessions.OPEN) {
@@ -230,7 +230,7 @@ final class ShareFetchHandler implements ApiHandler {
         return acknowledgements.isEmpty()
                 ? sessions.open(member, exchange)
                 : new Rejected(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "a request with share session epoch 0 cannot acknowledge: open the session first");
     }
 
@@ -347,12 +347,12 @@ final class ShareFetchHandler implements ApiHandler {
                 // Kafka's consumer fails on fetch errors that it does not expect.
                 boolean isUnexpected =
                         isOfMember
-                                && (error.reason() == Rejection.REQUEST_TIMED_OUT
-                                        || error.reason() == Rejection.GROUP_ID_NOT_FOUND);
+                                && (error.reason() == ErrorCode.REQUEST_TIMED_OUT
+                                        || error.reason() == ErrorCode.GROUP_ID_NOT_FOUND);
                 data.setErrorCode(
                                 ErrorTable.code(
                                         isUnexpected
-                                                ? Rejection.OFFSET_NOT_AVAILABLE
+                                                ? ErrorCode.OFFSET_NOT_AVAILABLE
                                                 : error.reason()))
                         .setErrorMessage(error.message());
             }

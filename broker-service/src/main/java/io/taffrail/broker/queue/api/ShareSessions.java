@@ -5,7 +5,7 @@ import io.taffrail.broker.queue.state.Acknowledgement;
 import io.taffrail.broker.queue.state.WorkerLocks;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -24,8 +24,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The share sessions of a broker. One that ends releases its member's records. A Kafka consumer has
- * a session while it is connected, and a gateway's worker while it holds something. Any thread.
+ * The share sessions of a broker. Ending a session releases its member's records. A Kafka consumer
+ * has a session while it is connected, and a gateway's worker while it holds records. Thread-safe.
  */
 final class ShareSessions {
 
@@ -47,8 +47,8 @@ final class ShareSessions {
 
     private static final class Session {
         /**
-         * Also those that the member no longer fetches, which map to false: it may hold their
-         * records.
+         * Includes partitions that the member no longer fetches, mapped to false, because it may
+         * still hold their records.
          */
         final Map<QueueKey, Boolean> partitions = new LinkedHashMap<>();
 
@@ -73,7 +73,7 @@ final class ShareSessions {
         Rejected unsupported = QueueStateTopic.unsupported(queues.image());
         return unsupported == null && (member.group.isEmpty() || member.id.isEmpty())
                 ? new Rejected(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "the group id or the member id is empty: specify both")
                 : unsupported;
     }
@@ -83,7 +83,7 @@ final class ShareSessions {
         if (!sessions.containsKey(member)
                 && (sessions.size() - workers >= max || memory.isExhausted())) {
             return new Rejected(
-                    Rejection.SHARE_SESSION_LIMIT_REACHED,
+                    ErrorCode.SHARE_SESSION_LIMIT_REACHED,
                     "this broker has %d share sessions and cannot take more: increase %s (%d) or TAFFRAIL_HEAP"
                             .formatted(sessions.size() - workers, ShareConfigs.MAX_SESSIONS, max));
         }
@@ -102,7 +102,10 @@ final class ShareSessions {
         return connection;
     }
 
-    /** Opens or continues a worker's session. Their number is limited by that of the locks. */
+    /**
+     * Opens or continues a worker's session. The number of these sessions is limited by the number
+     * of locks.
+     */
     synchronized WorkerLocks enter(String group, WorkerSession request, Exchange exchange) {
         Member member = Member.of(group, request);
         Object connection = connection(exchange);
@@ -122,8 +125,8 @@ final class ShareSessions {
     }
 
     /**
-     * Notes the partitions in which a worker's fetch has locked records, and returns all that it
-     * holds.
+     * Records the partitions in which a worker's fetch has locked records, and returns everything
+     * that it holds.
      */
     synchronized Holding leave(
             Member member, WorkerLocks worker, List<QueueKey> locked, Exchange exchange) {
@@ -146,19 +149,22 @@ final class ShareSessions {
         Session session = sessions.get(member);
         if (session == null && epoch != OPEN) {
             return new Rejected(
-                    Rejection.SHARE_SESSION_NOT_FOUND,
+                    ErrorCode.SHARE_SESSION_NOT_FOUND,
                     "member " + member.id + " has no share session: fetch with epoch 0");
         }
         if (session == null || (epoch != CLOSE && epoch != session.epoch)) {
             return new Rejected(
-                    Rejection.INVALID_SHARE_SESSION_EPOCH,
+                    ErrorCode.INVALID_SHARE_SESSION_EPOCH,
                     "share session epoch " + epoch + " is not the next one: fetch with epoch 0");
         }
         session.epoch = session.epoch == Integer.MAX_VALUE ? 1 : session.epoch + 1;
         return null;
     }
 
-    /** Returns the partitions to fetch from. Those that do not exist are not remembered. */
+    /**
+     * Returns the partitions to fetch from. Partitions that do not exist are not stored in the
+     * session.
+     */
     synchronized List<QueueKey> update(
             Member member, Collection<QueueKey> added, Collection<QueueKey> forgotten) {
         Session session = sessions.get(member);
@@ -182,13 +188,16 @@ final class ShareSessions {
         return fetched;
     }
 
-    /** A worker is not at fault if its gateway disconnects, so that spends no attempt. */
+    /**
+     * A worker is not at fault if its gateway disconnects, so the delivery does not count as an
+     * attempt.
+     */
     void close(Member member) {
         close(member, WorkerSession.Step.RETURN);
     }
 
     /**
-     * @param step what becomes of a worker's records
+     * @param step what happens to a worker's records
      */
     synchronized void close(Member member, WorkerSession.Step step) {
         Session session = sessions.remove(member);

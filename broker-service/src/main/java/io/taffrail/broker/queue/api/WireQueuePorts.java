@@ -7,7 +7,7 @@ import io.taffrail.kernel.access.AccessRules;
 import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.NodeMemory;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -42,7 +42,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /** Connects a broker's queues to other brokers and the controller. */
 public final class WireQueuePorts {
 
-    /** Below the lanes of replication and transactions. Dead letters must not delay state. */
+    /**
+     * Below the lanes of replication and transactions. Dead letters must not delay state writes.
+     */
     private static final int STATE_LANE = -20;
 
     private static final int DEAD_LETTER_LANE = -21;
@@ -57,7 +59,7 @@ public final class WireQueuePorts {
         this.link = link;
     }
 
-    /** The queues follow the link's images from now on. */
+    /** Creates the queues and subscribes them to the link's images. */
     public static Queues start(
             int nodeId,
             Partitions partitions,
@@ -110,7 +112,7 @@ public final class WireQueuePorts {
                 .thenApply(QueueStateResponse::result)
                 .exceptionally(failure ->
                         QueueStateResult.failed(
-                                Rejection.NETWORK_EXCEPTION, String.valueOf(failure.getMessage())));
+                                ErrorCode.NETWORK_EXCEPTION, String.valueOf(failure.getMessage())));
     }
 
     private CompletableFuture<Optional<Rejected>> produce(
@@ -149,7 +151,7 @@ public final class WireQueuePorts {
                 .exceptionally(failure ->
                         Optional.of(
                                 new Rejected(
-                                        Rejection.NETWORK_EXCEPTION,
+                                        ErrorCode.NETWORK_EXCEPTION,
                                         topic.name() + ": " + failure.getMessage())));
     }
 }

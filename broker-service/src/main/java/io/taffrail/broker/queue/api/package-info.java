@@ -1,4 +1,4 @@
-/** The Kafka and private APIs of share groups on a broker. Handlers run on event loops. */
+/** The broker's Kafka and Taffrail APIs for share groups. Handlers run on event loops. */
 @NullMarked
 package io.taffrail.broker.queue.api;
 

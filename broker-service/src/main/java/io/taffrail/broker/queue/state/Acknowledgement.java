@@ -3,15 +3,14 @@ package io.taffrail.broker.queue.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member does with a range of the records that it holds.
- *
+ * A member's acknowledgement of a range of records that it holds.
  * @param millis the delay of a release or the duration of a renewal; negative for the group's
- *     setting
+ * setting
  */
 public record Acknowledgement(
         long first, long last, Type type, long millis, @Nullable String reason) {
 
-    /** The first five have the order of Kafka's codes. RETURN does not count the delivery. */
+    /** The first five are in the order of Kafka's codes. RETURN does not count the delivery. */
     public enum Type {
         GAP,
         ACCEPT,

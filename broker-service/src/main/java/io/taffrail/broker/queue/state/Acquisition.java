@@ -21,7 +21,7 @@ public final class Acquisition {
     private boolean isLastAttempt;
 
     /**
-     * @param limit up to which {@code wanted} may be exceeded to finish a batch
+     * @param limit the maximum to which {@code wanted} may be exceeded to finish a batch
      */
     private Acquisition(Demand demand, long lockMs, int wanted, int limit) {
         this.holder = demand.holder();
@@ -54,7 +54,10 @@ public final class Acquisition {
         return count;
     }
 
-    /** Redeliveries shrink, so that one poison record does not exhaust its neighbours. */
+    /**
+     * Redeliveries get smaller, so that one poison record does not use up the attempts of its
+     * neighbours.
+     */
     private int limitAt(int attempt, int deliveryLimit) {
         if (attempt >= deliveryLimit) {
             return 1;
@@ -75,7 +78,7 @@ public final class Acquisition {
         return records;
     }
 
-    /** What undoes this acquisition if it never reaches its member. */
+    /** The acknowledgements that undo this acquisition if it never reaches its member. */
     public List<Acknowledgement> returns() {
         return ranges.stream()
                 .map(each ->
@@ -84,7 +87,7 @@ public final class Acquisition {
     }
 
     /**
-     * @param members how many compete for the locks; each gets an equal share
+     * @param members the number of members that compete for the locks; each gets an equal share
      */
     static Acquisition of(Demand demand, int members, Runs runs, QueueSettings settings) {
         int capacity =

@@ -3,9 +3,8 @@ package io.taffrail.broker.queue.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a fetch wants.
- *
- * @param isStrict whether {@code recordsMax} holds even within a batch
+ * The limits and options of a fetch.
+ * @param isStrict whether {@code recordsMax} applies even within a batch
  * @param lockMs negative for the group's setting
  * @param worker null unless the fetch belongs to the session of a gateway's worker
  */

@@ -3,8 +3,9 @@ package io.taffrail.broker.queue.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a worker for a partition's next last attempt, which requires one that holds nothing. Under
- * steady load there is none, so one worker is drained: it receives nothing until it is idle.
+ * Finds a worker for a partition's next last attempt, which requires a worker that holds no
+ * records. Under steady load there is none, so one worker is drained: it receives nothing until it
+ * is idle.
  */
 final class LastAttemptTurn {
 
@@ -14,8 +15,8 @@ final class LastAttemptTurn {
     private @Nullable WorkerLocks draining;
 
     /**
-     * @param dueOffset of the first ready record if that is a last attempt, otherwise {@link
-     *     SharePartition#NONE}
+     * @param dueOffset the offset of the first ready record if its next delivery is its last
+     * attempt, otherwise {@link SharePartition#NONE}
      */
     void update(long dueOffset, long periodMs, long nowMs) {
         if (dueOffset != offset) {

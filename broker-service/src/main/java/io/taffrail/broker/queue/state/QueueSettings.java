@@ -51,8 +51,8 @@ public record QueueSettings(
     }
 
     /**
-     * The wait after that many deliveries. The offset adds up to a fifth as jitter, which is the
-     * same for 64 consecutive records, so that they are stored as one run.
+     * The backoff after that many deliveries. Up to 20% jitter is derived from the offset; it is
+     * the same for 64 consecutive records, so that they are stored as one run.
      */
     long retryDelayMs(int deliveries, long offset) {
         long limitMs = Math.max(backoffMs, backoffMaxMs);

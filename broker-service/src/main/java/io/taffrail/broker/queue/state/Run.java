@@ -1,12 +1,13 @@
 package io.taffrail.broker.queue.state;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.KeyHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive unfinished records with the same state. Only {@link Runs} changes what it indexes.
+ * Consecutive unfinished records with the same state. Only {@link Runs} changes the fields that it
+ * indexes.
  */
 final class Run {
 
@@ -67,7 +68,7 @@ final class Run {
 
     static Rejected notHeld(long offset) {
         return new Rejected(
-                Rejection.INVALID_RECORD_STATE,
+                ErrorCode.INVALID_RECORD_STATE,
                 "this worker does not hold the record at offset %d: the lock may have expired or the leader changed, so acknowledge sooner or renew the lock"
                         .formatted(offset));
     }

@@ -14,10 +14,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The unfinished records of a share-partition, with an index for each way to find them. */
+/** The unfinished records of a share-partition, with an index for each type of lookup. */
 final class Runs {
 
-    /** Adjacent records whose delays differ by no more are stored with the longest of them. */
+    /**
+     * Adjacent records whose delays differ by at most this much are stored with the longest delay.
+     */
     private static final long DELAY_TOLERANCE_MS = 1_000;
 
     final TreeMap<Long, Run> all = new TreeMap<>();
@@ -42,7 +44,7 @@ final class Runs {
         index(run, 1);
     }
 
-    /** The records are finished, so the next record of their key can be delivered. */
+    /** Removes finished records, so that the next record with their key can be delivered. */
     void remove(Run run) {
         run.unlock();
         index(run, -1);
@@ -115,7 +117,7 @@ final class Runs {
     }
 
     /**
-     * @param sign 1 to enter the run into its indexes, -1 to take it out
+     * @param sign 1 to add the run to its indexes, -1 to remove it
      */
     private void index(Run run, int sign) {
         int size = sign * run.size();
@@ -206,7 +208,8 @@ final class Runs {
     }
 
     /**
-     * @param dueEnd from here to {@code endOffset}, records wait for the delivery delay
+     * @param dueEnd records from this offset to {@code endOffset} are waiting for the delivery
+     * delay
      */
     QueueCounts counts(
             Totals totals,

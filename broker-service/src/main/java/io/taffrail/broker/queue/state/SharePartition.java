@@ -5,7 +5,7 @@ import io.taffrail.broker.queue.state.Run.State;
 import io.taffrail.broker.queue.state.Snapshot.Unfinished;
 import io.taffrail.broker.storage.LeaderEpochs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One group's progress in one partition. Records from the frontier on have not been examined.
- * Before it, only unfinished records take memory, so one slow record does not limit how far the
+ * Before it, only unfinished records use memory, so one slow record does not limit how far the
  * others advance.
  *
- * <p>Times are readings of a monotonic clock, except where a snapshot is made or restored.
+ * <p>Times are monotonic, except when a snapshot is created or restored.
  */
 public final class SharePartition {
 
@@ -38,7 +38,7 @@ public final class SharePartition {
     private QueueSettings settings;
     private long frontier;
 
-    /** No record from here on has been delivered. */
+    /** No record at or after this offset has been delivered. */
     private long deliveredEnd;
 
     private Totals totals;
@@ -85,7 +85,7 @@ public final class SharePartition {
         return run;
     }
 
-    /** Whether something must be stored that has changed since the last call. */
+    /** Whether the persistent state has changed since the last call. */
     public boolean takeChange() {
         boolean result = hasChanged;
         hasChanged = false;
@@ -96,7 +96,7 @@ public final class SharePartition {
         return settings;
     }
 
-    /** The ordering must stay the same. */
+    /** The ordering setting must not change. */
     public void configure(QueueSettings now) {
         settings = now;
     }
@@ -113,7 +113,7 @@ public final class SharePartition {
         return totals;
     }
 
-    /** The unfinished records before the frontier. */
+    /** The number of unfinished records before the frontier. */
     public int tracked() {
         return runs.records;
     }
@@ -150,7 +150,7 @@ public final class SharePartition {
         }
     }
 
-    /** The log has nothing to deliver at these offsets: markers, aborted records or gaps. */
+    /** Skips offsets that have nothing to deliver: markers, aborted records or gaps. */
     public void skip(long first, long last) {
         for (Run run : runs.within(first, last)) {
             if (run.state == State.AVAILABLE || run.state == State.DELAYED) {
@@ -185,7 +185,7 @@ public final class SharePartition {
         return run != null && run.isKeyUnknown;
     }
 
-    /** To be called in offset order. Records without a key are not ordered. */
+    /** Call in offset order. Records without a key are not ordered. */
     public void setKey(long offset, @Nullable KeyHash key) {
         runs.setKey(runs.within(offset, offset).getFirst(), key);
     }
@@ -236,7 +236,7 @@ public final class SharePartition {
     private @Nullable Rejected objection(String holder, Acknowledgement asked, long start) {
         if (asked.type() == Type.RENEW && !settings.allowsRenew()) {
             return new Rejected(
-                    Rejection.INVALID_RECORD_STATE,
+                    ErrorCode.INVALID_RECORD_STATE,
                     "this group does not allow renewals: set share.renew.acknowledge.enable=true");
         }
         long offset = Math.max(asked.first(), start);
@@ -268,7 +268,7 @@ public final class SharePartition {
         return QueueResult.DONE;
     }
 
-    /** Applies to those records of the range that the member holds. */
+    /** Applies the acknowledgement to the records in its range that the member holds. */
     public void applyToHeld(String holder, Acknowledgement asked, long nowMs) {
         for (Run run : runs.within(asked.first(), asked.last())) {
             if (run.isHeldBy(holder)) {
@@ -334,7 +334,10 @@ public final class SharePartition {
         hasChanged = true;
     }
 
-    /** The member's session has ended. Its deliveries count as failed attempts. */
+    /**
+     * Releases the records of a member whose session has ended. Its deliveries count as failed
+     * attempts.
+     */
     public void releaseAll(String holder, long nowMs) {
         runs.timers.stream()
                 .filter(run -> run.isHeldBy(holder))
@@ -343,8 +346,7 @@ public final class SharePartition {
     }
 
     /**
-     * The worker's session has ended.
-     *
+     * Releases the records of a worker whose session has ended.
      * @param type RELEASE or RETURN
      */
     public void releaseAll(WorkerLocks worker, Type type, long nowMs) {
@@ -354,7 +356,7 @@ public final class SharePartition {
                 .forEach(run -> apply(run, new Acknowledgement(run.first, run.last, type), nowMs));
     }
 
-    /** This state is being dropped, so its locks no longer count for their workers. */
+    /** Removes this state's locks from their workers' counts before it is discarded. */
     public void close() {
         runs.timers.forEach(Run::unlock);
         turn.clear();
@@ -399,7 +401,7 @@ public final class SharePartition {
         }
         if (run != null || room() == 0 || !hasMemory) {
             return QueueResult.failed(
-                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     run != null
                             ? "the dead letter of offset "
                                     + offset

@@ -65,7 +65,7 @@ public record Snapshot(
         return found;
     }
 
-    /** Up to where the log still has the records that this state refers to. */
+    /** The offset up to which the log still has the records that this state refers to. */
     long validEnd(LeaderEpochs log, long logEndOffset) {
         long end = Math.min(frontier, logEndOffset);
         for (EpochStart each : epochs) {

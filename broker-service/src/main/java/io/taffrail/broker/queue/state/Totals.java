@@ -1,6 +1,6 @@
 package io.taffrail.broker.queue.state;
 
-/** What became of the finished records of a share-partition. */
+/** The number of finished records of a share-partition, by outcome. */
 public record Totals(long accepted, long deadLettered, long discarded, long lostOffsets) {
 
     public static final Totals NONE = new Totals(0, 0, 0, 0);

@@ -10,14 +10,14 @@ import io.taffrail.protocol.wire.WorkerSession;
 public final class WorkerLocks {
 
     /**
-     * @param commands the worker's count at the delivery
+     * @param commands the worker's command count at the time of the delivery
      */
     record Lock(WorkerLocks worker, long commands, boolean isLastAttempt) {}
 
     private WorkerSession request;
     private int records;
 
-    /** The last attempts that it holds or waits for. */
+    /** The number of last attempts that the worker holds or waits for. */
     private int lastAttempts;
 
     private long silentAtCommands = -1;

@@ -1,9 +1,8 @@
 package io.taffrail.broker.storage.compact;
 
 /**
- * A segment that takes no more appends, as far as compaction is concerned.
- *
- * @param endOffset where the next segment begins
- * @param newestMs the newest timestamp or, where no record has one, when the file was last written
+ * The properties of an inactive segment that compaction needs.
+ * @param endOffset the base offset of the next segment
+ * @param newestMs the largest timestamp or, if no record has one, the file's modification time
  */
 public record ClosedSegment(long baseOffset, long endOffset, long sizeBytes, long newestMs) {}

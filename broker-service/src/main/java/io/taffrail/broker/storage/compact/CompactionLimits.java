@@ -3,11 +3,10 @@ package io.taffrail.broker.storage.compact;
 import io.taffrail.broker.storage.HeapLimits;
 
 /**
- * What one compaction may take.
- *
- * @param keyBytes of memory for keys
- * @param fillMax how full that memory may become, as a share below 1
- * @param ioBytes how many bytes are read or written at once
+ * The resource limits of one compaction.
+ * @param keyBytes the memory for the key map
+ * @param fillMax the maximum load factor of the key map, below 1
+ * @param ioBytes the number of bytes read or written at once
  */
 public record CompactionLimits(long keyBytes, double fillMax, int ioBytes, HeapLimits heap) {
 

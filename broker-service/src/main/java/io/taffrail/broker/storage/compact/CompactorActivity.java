@@ -1,19 +1,18 @@
 package io.taffrail.broker.storage.compact;
 
 /**
- * What a broker's compactor has done since the broker started.
- *
- * @param threads how many are to run
- * @param deadThreads how many of these have ended with a fault
- * @param runs compactions that ended
- * @param failures compactions that failed
- * @param bytesRead of logs
- * @param bytesWritten of logs
- * @param recordsRead of logs, in the part that was written anew
- * @param recordsKept of these
- * @param lastRunMs how long the last compaction took; -1 before the first
- * @param longestRunMs how long the longest took; -1 before the first
- * @param keysShare how full the memory for keys was in the last compaction, from 0 to 1
+ * The statistics of a broker's compactor since startup.
+ * @param threads the configured number of threads
+ * @param deadThreads the threads that died of an error
+ * @param runs completed compactions
+ * @param failures failed compactions
+ * @param bytesRead log bytes read
+ * @param bytesWritten log bytes written
+ * @param recordsRead records read in the rewritten parts
+ * @param recordsKept how many of those were retained
+ * @param lastRunMs the duration of the last compaction; -1 before the first
+ * @param longestRunMs the duration of the longest compaction; -1 before the first
+ * @param keysShare the key map's utilization in the last compaction, from 0 to 1
  */
 public record CompactorActivity(
         int threads,

@@ -4,21 +4,21 @@ import io.taffrail.broker.storage.CompactionRules;
 import java.util.List;
 
 /**
- * The part of a log that a compaction would read for its keys. A pure decision, by Kafka's rules:
- * whole segments only, from the first that no compaction has been through, up to the first with a
- * record that is too new or not replicated yet.
- *
+ * The part of a log whose keys a compaction would read. A pure function that follows Kafka's rules:
+ * whole segments only, from the first uncompacted one up to the first with a record that is too new
+ * or not yet replicated.
  * @param fromOffset everything before it is clean
- * @param toOffset where the part ends, exclusive
- * @param cleanBytes of the segments before it
- * @param dirtyBytes of the segments in it
+ * @param toOffset the end of the part, exclusive
+ * @param cleanBytes the size of the segments before the part
+ * @param dirtyBytes the size of the segments in the part
  */
 public record DirtyPart(long fromOffset, long toOffset, long cleanBytes, long dirtyBytes) {
 
     /**
-     * @param closed all segments but the active one, oldest first
-     * @param cleanOffset up to where the log has been compacted
-     * @param upToOffset nothing at or above it may go: it may yet be cut, or be a transaction's
+     * @param closed all segments except the active one, oldest first
+     * @param cleanOffset the offset up to which the log has been compacted
+     * @param upToOffset records at or above it must be kept, because they may still be truncated or
+     * belong to an open transaction
      */
     public static DirtyPart of(
             List<ClosedSegment> closed,
@@ -57,9 +57,8 @@ public record DirtyPart(long fromOffset, long toOffset, long cleanBytes, long di
     }
 
     /**
-     * Whether it is time.
-     *
-     * @param oldestMs the time of the first record of the part, or -1 when it has none
+     * Whether the part is due for compaction.
+     * @param oldestMs the timestamp of the part's first record, or -1 if it has none
      */
     public boolean isDue(CompactionRules rules, long oldestMs, long nowMs) {
         boolean isOverdue = oldestMs >= 0 && nowMs - oldestMs > rules.lagMaxMs();

@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes batches anew with the records that stay: the last of each key that was committed, and what
- * no compaction may take. A batch that loses nothing is given on as it is; where whole batches go,
- * a {@link GapBatch} keeps their offsets.
+ * Rewrites batches with only the retained records: the last committed record of each key, and those
+ * that compaction must not remove. An unchanged batch is passed on as is. A {@link GapBatch}
+ * preserves the offsets of batches that are removed entirely.
  */
 public final class KeptRecords implements AutoCloseable {
 
@@ -32,7 +32,10 @@ public final class KeptRecords implements AutoCloseable {
     private final BatchHeader header = new BatchHeader();
     private final BatchSieve.Choice choice = this::isKept;
 
-    /** With records that stay since their last marker, which ends the transaction of these. */
+    /**
+     * Producers with retained records since their last marker; their next marker ends that
+     * transaction.
+     */
     private final Set<Long> producersInTransaction = new HashSet<>();
 
     private @Nullable ByteBuffer gap;
@@ -46,26 +49,26 @@ public final class KeptRecords implements AutoCloseable {
     private long recordsRead;
     private long recordsKept;
 
-    /** Takes the batches in order, each from the buffer's position to its limit. */
+    /** Receives the batches in order, each from the buffer's position to its limit. */
     @FunctionalInterface
     public interface Target {
         void add(ByteBuffer batch) throws IOException;
     }
 
     /**
-     * When tombstones go.
-     *
-     * @param nowMs when the compaction began
-     * @param keptMs for how long one stays after the compaction that removed what it deletes
-     * @param mayGo whether every replica is in sync: one that has missed the tombstone would keep
-     *     what it deletes for ever
-     * @param leaveMark whether an {@link ExpiryMark} shows where one went
+     * The rules for removing tombstones.
+     * @param nowMs the start time of the compaction
+     * @param keptMs how long a tombstone is retained after the compaction that removed the records
+     * it deletes
+     * @param mayGo whether every replica is in sync: a replica that missed the tombstone would keep
+     * the deleted key forever
+     * @param leaveMark whether an {@link ExpiryMark} records where a tombstone was removed
      */
     public record Tombstones(long nowMs, long keptMs, boolean mayGo, boolean leaveMark) {}
 
     /**
-     * @param keys of the log up to {@code readUpToOffset}
-     * @param retryable the batches whose headers stay
+     * @param keys the key map of the log up to {@code readUpToOffset}
+     * @param retryable the batches whose headers are retained
      */
     public KeptRecords(
             KeyOffsets keys,
@@ -81,9 +84,8 @@ public final class KeptRecords implements AutoCloseable {
     }
 
     /**
-     * Takes the next batch, which lies there as a whole.
-     *
-     * @param isAborted whether it belongs to a transaction that was aborted
+     * Processes the next batch, which must be complete in the buffer.
+     * @param isAborted whether it belongs to an aborted transaction
      */
     public void take(ByteBuffer buffer, int position, boolean isAborted)
             throws IOException, CorruptBatchException {
@@ -97,7 +99,7 @@ public final class KeptRecords implements AutoCloseable {
             recordsRead += header.recordCount();
             dropRecords();
         } else if (header.baseOffset() >= readUpToOffset) {
-            // Keys from there on are not all known, so that nothing can be said of these records.
+            // The key map is incomplete from here on, so these records are retained.
             recordsRead += header.recordCount();
             recordsKept += header.recordCount();
             giveRecords(buffer, position);
@@ -107,8 +109,9 @@ public final class KeptRecords implements AutoCloseable {
     }
 
     /**
-     * A marker stays as long as a record of its transaction does, which would count as open without
-     * it. Afterwards it goes like a tombstone: a replica that has missed it would wait for it.
+     * A marker is retained as long as any record of its transaction is, which would otherwise
+     * appear open. It then expires like a tombstone, because a replica that missed it would wait
+     * for it.
      */
     private void takeMarker(ByteBuffer buffer, int position)
             throws IOException, CorruptBatchException {
@@ -131,7 +134,7 @@ public final class KeptRecords implements AutoCloseable {
         }
     }
 
-    /** Whether the time is over that the header's batch is marked with. */
+    /** Whether the current batch's delete horizon has passed and tombstones may be removed. */
     private boolean isOverdue() {
         return tombstones.mayGo() && tombstones.nowMs() >= header.baseTimestamp();
     }
@@ -155,7 +158,7 @@ public final class KeptRecords implements AutoCloseable {
 
     private void sieve(ByteBuffer buffer, int position) throws IOException, CorruptBatchException {
         boolean isDated = header.hasDeleteHorizon();
-        // A tombstone behind the keys that were read may still have its value in the log.
+        // A tombstone beyond the range of the key map may still have its value in the log.
         boolean isRead = header.nextOffset() <= readUpToOffset;
         mayDropTombstones = isRead && isDated && isOverdue();
         sieve.sieve(buffer, position, choice);
@@ -201,7 +204,7 @@ public final class KeptRecords implements AutoCloseable {
 
     private boolean isKept(BatchReader record) {
         if (!record.hasKey()) {
-            // From a time when the topic was not compacted.
+            // Written when the topic was not compacted.
             return false;
         }
         boolean isLast = record.offset() >= keys.offsetOf(KeyHash.of(record));
@@ -210,7 +213,7 @@ public final class KeptRecords implements AutoCloseable {
         return isLast && !expires;
     }
 
-    /** The header's batch goes; its offsets join those that went before it. */
+    /** Removes the current batch and merges its offsets into the preceding gap. */
     private void leaveGap() throws IOException {
         ByteBuffer open = gap;
         long first = header.baseOffset();
@@ -219,7 +222,8 @@ public final class KeptRecords implements AutoCloseable {
         long newestMs = header.maxTimestamp();
         if (open != null) {
             gapHeader.wrap(open, 0);
-            // A marked gap ends with what expired: a replica that has that much has missed nothing.
+            // A marked gap ends at the expired record, so a replica that has the whole range has
+            // missed nothing.
             boolean isOneWith =
                     gapHeader.partitionLeaderEpoch() == epoch
                             && (hasExpired || !ExpiryMark.isOn(gapHeader))
@@ -248,12 +252,12 @@ public final class KeptRecords implements AutoCloseable {
         target.add(buffer.slice(position, sizeBytes));
     }
 
-    /** The segment ends here; the next batch belongs to another. */
+    /** Ends the current segment; the next batch belongs to another. */
     public void endSegment() throws IOException {
         endGap();
     }
 
-    /** Whether what was given differs from what was taken, since this was last asked. */
+    /** Whether the output has differed from the input since the last call. */
     public boolean takeChanged() {
         boolean was = hasChanged;
         hasChanged = false;

@@ -3,8 +3,8 @@ package io.taffrail.broker.storage.compact;
 import io.taffrail.protocol.records.KeyHash;
 
 /**
- * The last offset of each key that a compaction has seen, in memory of a fixed size. A key is known
- * by its {@link KeyHash}.
+ * A fixed-size map from each key that a compaction has seen to its last offset. Keys are identified
+ * by their {@link KeyHash}.
  */
 public final class KeyOffsets {
 
@@ -12,7 +12,7 @@ public final class KeyOffsets {
 
     private static final int LONGS_PER_KEY = BYTES_PER_KEY / Long.BYTES;
 
-    /** Threes of longs: the hash, and the offset plus one, so that zero is a free place. */
+    /** Three longs per slot: the hash, and the offset plus one, so that zero marks a free slot. */
     private final long[] places;
 
     private final int placeCount;
@@ -20,9 +20,9 @@ public final class KeyOffsets {
     private int keyCount;
 
     /**
-     * @param bytesMax the most that the table may take
-     * @param keysWanted how many keys there can be at most
-     * @param fillMax how full it may become, as a share below 1
+     * @param bytesMax the maximum size of the table
+     * @param keysWanted the maximum possible number of keys
+     * @param fillMax the maximum load factor, below 1
      */
     public KeyOffsets(long bytesMax, long keysWanted, double fillMax) {
         long affordable =
@@ -34,9 +34,8 @@ public final class KeyOffsets {
     }
 
     /**
-     * Notes a key's offset, which is higher than any noted before.
-     *
-     * @return false when there is no place for another key
+     * Records a key's offset, which must be higher than all earlier ones.
+     * @return false if the table has no room for another key
      */
     public boolean put(KeyHash key, long offset) {
         int at = placeOf(key);
@@ -52,12 +51,12 @@ public final class KeyOffsets {
         return true;
     }
 
-    /** The last offset of the key, or -1 when it was not noted. */
+    /** The last offset of the key, or -1 if it is absent. */
     public long offsetOf(KeyHash key) {
         return places[placeOf(key) + 2] - 1;
     }
 
-    /** Where the key is, or the free place where it would be. */
+    /** The key's slot, or the free slot where it would be inserted. */
     private int placeOf(KeyHash key) {
         int place = (int) Math.unsignedMultiplyHigh(key.high(), placeCount);
         int at = place * LONGS_PER_KEY;
@@ -72,7 +71,7 @@ public final class KeyOffsets {
         return keyCount;
     }
 
-    /** How many keys it takes at most. */
+    /** The capacity in keys. */
     public int keysMax() {
         return keysMax;
     }

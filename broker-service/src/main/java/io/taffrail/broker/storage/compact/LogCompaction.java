@@ -21,17 +21,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One compaction of one log, beside the appends to it. It reads the keys of the dirty part, writes
- * the segments up to the end of that part again, a group at a time, and has {@code Compactions} put
- * each in its place. Segments that others read, cut or delete meanwhile stay as they are: what was
- * made from them is then thrown away.
+ * One compaction of one log, concurrent with appends. It reads the keys of the dirty part, rewrites
+ * the segments up to the end of that part one group at a time, and has {@code Compactions} swap
+ * each result in. Segments that are read, truncated or deleted in the meantime are not modified;
+ * output derived from changed segments is discarded.
  *
- * <p>It goes in small steps, so that its caller can hold it back, and a simulation can do anything
- * else in between. One thread at a time.
+ * <p>It runs in small steps, so that the caller can throttle it and a simulation can interleave
+ * other work. Used by one thread at a time.
  */
 public final class LogCompaction implements AutoCloseable {
 
-    /** What is to be done next. */
+    /** The caller's next action. */
     public enum Next {
         /** Another {@link #step}. */
         STEP,
@@ -42,13 +42,12 @@ public final class LogCompaction implements AutoCloseable {
     }
 
     /**
-     * What was decided on the log's loop.
-     *
-     * @param segments all that are closed and durable, up to the end of the dirty part
-     * @param closed the same, as far as the rules care
-     * @param aborted tells which batches go, whatever keys they have
-     * @param retryable the batches whose headers stay
-     * @param isCancelled whether the log or its settings have changed so that the plan is void
+     * The plan made on the log's loop.
+     * @param segments the closed, durable segments up to the end of the dirty part
+     * @param closed the same segments, as input to the compaction rules
+     * @param aborted identifies aborted batches, which are removed regardless of their keys
+     * @param retryable the batches whose headers are retained
+     * @param isCancelled whether a change of the log or its settings has invalidated the plan
      */
     public record Plan(
             LogDisk disk,
@@ -63,13 +62,13 @@ public final class LogCompaction implements AutoCloseable {
             LogConfig config,
             BooleanSupplier isCancelled) {}
 
-    /** Segments that are to go, and what takes their place. */
+    /** A group of segments and their replacement. */
     public record Ready(List<Segment> old, long endOffset, NewSegment with) {}
 
     private static final int RECORD_BYTES_MAX = 64 << 20;
     private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
 
-    /** How many offsets the indexes of one segment can tell apart. */
+    /** The number of offsets that one segment's indexes can address. */
     private static final long OFFSETS_MAX = Integer.MAX_VALUE - 1_000_000L;
 
     private final Plan plan;
@@ -80,12 +79,12 @@ public final class LogCompaction implements AutoCloseable {
     private final KeyOffsets keys;
     private final BatchReader reader = new BatchReader(RECORD_BYTES_MAX, DECOMPRESSED_BYTES_MAX);
 
-    // Reading keys.
+    // The state for reading keys.
     private int slot;
     private @Nullable SegmentBatches batches;
     private long cleanOffset;
 
-    // Writing.
+    // The state for writing.
     private @Nullable KeptRecords kept;
     private List<Group> groups = List.of();
     private int groupIndex;
@@ -118,10 +117,9 @@ public final class LogCompaction implements AutoCloseable {
     }
 
     /**
-     * Goes on for about as many bytes as the compaction may read at once.
-     *
-     * @throws DamagedLogException when a batch is not as it was written
-     * @throws IOException when the compaction cannot go on; it is to be closed then
+     * Processes about one I/O buffer of data.
+     * @throws DamagedLogException if a batch is corrupt
+     * @throws IOException if the compaction cannot continue; it must then be closed
      */
     public Next step() throws IOException {
         if (isCancelled()) {
@@ -171,7 +169,7 @@ public final class LogCompaction implements AutoCloseable {
         return Next.STEP;
     }
 
-    /** False when the table is full; the next pass then begins inside this batch. */
+    /** Returns false if the key map is full; the next pass then starts inside this batch. */
     private boolean noteKeys(SegmentBatches from) throws IOException, CorruptBatchException {
         BatchHeader header = from.header();
         if (header.isControl()) {
@@ -277,7 +275,7 @@ public final class LogCompaction implements AutoCloseable {
             written.drop();
             return Next.STEP;
         }
-        // Dropped with the rest when the disk refuses the last bytes.
+        // Set again, so that close() deletes the segment if the final write fails.
         target = written;
         written.finish();
         target = null;
@@ -287,7 +285,8 @@ public final class LogCompaction implements AutoCloseable {
                         plan.closed().get(group.to() - 1).endOffset(),
                         written);
         if (!isJournalForgotten) {
-            // It may still hold the end of a segment that goes, and would put it into the new one.
+            // The journal may still hold the tail of an old segment, and would replay it into the
+            // new one.
             plan.journal().forgetLog();
             isJournalForgotten = true;
         }
@@ -317,12 +316,12 @@ public final class LogCompaction implements AutoCloseable {
         return plan.isCancelled().getAsBoolean();
     }
 
-    /** Everything before it has been through the compaction when that ends. */
+    /** The offset up to which the log is clean once this compaction ends. */
     public long cleanOffset() {
         return cleanOffset;
     }
 
-    /** What it has read and written so far. */
+    /** The bytes read and written so far. */
     public long bytesMoved() {
         return bytesRead + bytesWritten;
     }
@@ -343,12 +342,12 @@ public final class LogCompaction implements AutoCloseable {
         return kept == null ? 0 : kept.recordsKept();
     }
 
-    /** How full the memory for keys is, from 0 to 1. */
+    /** The key map's utilization, from 0 to 1. */
     public double keysShare() {
         return (double) keys.keyCount() / keys.keysMax();
     }
 
-    /** Frees what it holds, and removes what it has written and not put in place. */
+    /** Releases resources, and deletes output that has not been swapped in. */
     @Override
     public void close() throws IOException {
         unpinBefore(plan.segments().size());

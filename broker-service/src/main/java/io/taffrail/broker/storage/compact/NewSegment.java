@@ -11,12 +11,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * A segment that is written as a whole beside its log, under names that a start removes, until it
- * takes the place of others.
+ * A segment that is written completely before it replaces others. Until then it has temporary file
+ * names, which are deleted at startup.
  */
 public final class NewSegment implements KeptRecords.Target {
 
-    // They differ, so that a compaction and a repair never write to the same file.
+    // The suffixes differ, so that a compaction and a repair never write to the same file.
     static final String OF_COMPACTION = LogFiles.TEMPORARY;
     public static final String OF_REPAIR = ".repair" + LogFiles.TEMPORARY;
 
@@ -29,8 +29,8 @@ public final class NewSegment implements KeptRecords.Target {
     private volatile boolean isAdopted;
 
     /**
-     * @param suffix follows the usual file names
-     * @param buffer gathers what is written
+     * @param suffix appended to the regular file names
+     * @param buffer the write buffer
      */
     public NewSegment(
             LogDisk disk,
@@ -81,7 +81,7 @@ public final class NewSegment implements KeptRecords.Target {
         segment.write(new ByteBuffer[] {bytes}, 1);
     }
 
-    /** Writes the rest, makes all of it durable, and closes the files. */
+    /** Flushes the buffer, syncs the files and closes them. */
     public void finish() throws IOException {
         flush();
         segment.seal();
@@ -91,7 +91,7 @@ public final class NewSegment implements KeptRecords.Target {
         segment.close();
     }
 
-    /** Removes what was written, as far as that is possible. */
+    /** Deletes the written files, on a best-effort basis. */
     public void drop() throws IOException {
         if (isAdopted) {
             return;
@@ -106,7 +106,7 @@ public final class NewSegment implements KeptRecords.Target {
         }
     }
 
-    /** Where the file of that kind is until the segment is the log's. */
+    /** The temporary path of the file of that type. */
     public Path pathOf(String kind) {
         return segment.pathOf(kind + suffix);
     }

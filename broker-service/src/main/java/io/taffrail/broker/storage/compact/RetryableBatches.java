@@ -8,19 +8,20 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The last batches of each producer before the end of a compaction. Their headers stay when their
- * records go: a replica that copies the compacted log must still recognize a retry of any of them.
+ * The last batches of each producer before the end of a compaction. Their headers are retained when
+ * their records are removed, because a replica that copies the compacted log must still recognize a
+ * retry of any of them.
  */
 public final class RetryableBatches {
 
     private final Map<Long, TreeSet<Long>> lastOffsets = new HashMap<>();
 
     /**
-     * @param endOffset what follows it may yet be truncated, so it displaces no earlier batch
+     * @param endOffset later batches may still be truncated, so they do not displace earlier ones
      */
     public RetryableBatches(Iterable<ProducerEntry> producers, long endOffset) {
         for (ProducerEntry producer : producers) {
-            // An epoch that a marker has begun needs no sequence from before.
+            // An epoch started by a marker needs no earlier sequence numbers.
             if (producer.batchCount() > 0) {
                 var offsets = new TreeSet<Long>();
                 Arrays.stream(producer.lastOffsets())
@@ -31,7 +32,7 @@ public final class RetryableBatches {
         }
     }
 
-    /** A batch of the dirty part, which the producer's state may have forgotten. */
+    /** Records a batch of the dirty part, which the producer state may no longer contain. */
     void note(BatchHeader header) {
         TreeSet<Long> offsets = lastOffsets.get(header.producerId());
         if (offsets != null

@@ -4,19 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which segments become one when a log is written anew, so that it does not end as many small
- * files. A pure decision.
+ * Groups the segments that a compaction merges, so that the log does not end up as many small
+ * files. A pure function.
  */
 public final class SegmentGroups {
 
     private SegmentGroups() {}
 
     /**
-     * @param segments that follow each other
-     * @param bytesMax the most that a group may have before it is compacted
-     * @param offsetsMax how many offsets a segment can tell apart
-     * @return the groups in order, each with the index of its first segment and that behind its
-     *     last
+     * @param segments consecutive segments
+     * @param bytesMax the maximum size of a group before compaction
+     * @param offsetsMax the number of offsets that a segment can address
+     * @return the groups in order, each as a range of segment indexes
      */
     public static List<Group> of(List<ClosedSegment> segments, long bytesMax, long offsetsMax) {
         var groups = new ArrayList<Group>();
@@ -40,7 +39,7 @@ public final class SegmentGroups {
         return groups;
     }
 
-    /** Segments from one index up to another, which is excluded. */
+    /** A range of segment indexes; the end is exclusive. */
     public record Group(int from, int to) {
 
         public int size() {

@@ -1,6 +1,7 @@
 /**
- * Compaction keeps the last record of each key: what is dirty, what stays, and the segments that
- * replace the old ones. Each compaction belongs to the thread that runs it.
+ * Log compaction, which retains the last record of each key: selecting the dirty part, filtering
+ * records and writing the replacement segments. Each compaction is confined to the thread that runs
+ * it.
  */
 @NullMarked
 package io.taffrail.broker.storage.compact;

@@ -1,10 +1,9 @@
 package io.taffrail.broker.storage.directory;
 
 /**
- * What the checkpoints of a directory say about a log.
- *
- * @param startOffset -1 if they do not name the log
- * @param endOffset records up to here were on this disk
- * @param committedEnd records up to here were also committed
+ * A log's offsets in the directory's checkpoints.
+ * @param startOffset -1 if the log is not listed
+ * @param endOffset records up to this offset were on this disk
+ * @param committedEnd records up to this offset were also committed
  */
 public record Checkpointed(long startOffset, long endOffset, long committedEnd) {}

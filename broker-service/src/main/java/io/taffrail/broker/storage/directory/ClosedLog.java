@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the files of a log tell that is not open: its size, and whether retention has work there. A
- * look leaves no file open, so that a node can have more idle partitions than it may have files.
+ * Inspects the files of a closed log for its size and for pending retention work. It leaves no file
+ * open, so that a node can have more idle partitions than file descriptors.
  */
 final class ClosedLog {
 
     private ClosedLog() {}
 
-    /** Whether retention would delete the oldest segment, or a deleted one still takes space. */
+    /** Whether retention would delete the oldest segment, or a deleted one still uses space. */
     static boolean hasTooMuch(
             Disk disk, Path directory, long startOffset, LogConfig config, long nowMs)
             throws IOException {
@@ -40,7 +40,7 @@ final class ClosedLog {
         return Retention.segmentsToDelete(segments, startOffset, Long.MAX_VALUE, config, nowMs) > 0;
     }
 
-    /** The bytes of all segments, as an open log counts them. */
+    /** The total size of all segments, computed as for an open log. */
     static long sizeBytes(Disk disk, Path directory) throws IOException {
         long total = 0;
         for (long baseOffset : baseOffsets(disk.list(directory))) {
@@ -63,7 +63,7 @@ final class ClosedLog {
                 .toArray();
     }
 
-    /** Whether it has a segment that takes no more appends and has been through no compaction. */
+    /** Whether the log has an inactive segment that has not been compacted. */
     static boolean hasDirty(Disk disk, Path directory, long cleanOffset) throws IOException {
         long activeBaseOffset = 0;
         for (String name : disk.list(directory)) {
@@ -72,7 +72,7 @@ final class ClosedLog {
         return activeBaseOffset > cleanOffset;
     }
 
-    /** The last entry of the time index, which a log has that was closed in order. */
+    /** Uses the last entry of the time index, which exists if the log was closed cleanly. */
     private static long newestMs(Disk disk, Path directory, long baseOffset, List<String> names)
             throws IOException {
         Path index = LogFiles.path(directory, baseOffset, LogFiles.TIME_INDEX);

@@ -13,10 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What compactions have done to the logs of a directory ({@code compaction-checkpoint}): lines of
- * topic, partition, clean offset, time and bytes saved.
+ * The compaction progress of a directory's logs ({@code compaction-checkpoint}): lines of topic,
+ * partition, clean offset, time and bytes saved.
  *
- * <p>Crash story: see {@link Checkpoint}. An old file is a safe one: compaction reads more.
+ * <p>Crash safety: see {@link Checkpoint}. An outdated file is safe; compaction only reads more.
  */
 final class CompactionCheckpoint {
 
@@ -65,14 +65,15 @@ final class CompactionCheckpoint {
         }
     }
 
-    /** The log is about to be cut there. Durable when this returns. */
+    /** Lowers the clean offset before the log is truncated there. Durable on return. */
     void lower(PartitionName partition, long offset) throws IOException {
         Compacted before = of(partition);
         if (offset < before.cleanOffset()) {
             logs.put(partition, before.cutTo(offset));
             hasNews = true;
         }
-        // Also when an earlier attempt has changed only the memory.
+        // Write even if the offset is unchanged: an earlier attempt may have updated only the
+        // memory.
         write();
     }
 

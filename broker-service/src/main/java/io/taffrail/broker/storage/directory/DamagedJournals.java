@@ -45,7 +45,7 @@ public final class DamagedJournals {
         return !unreported.isEmpty();
     }
 
-    /** The doubts are durable. The journals stay until an operator deletes them. */
+    /** Call when the doubts are durable. The journals stay until an operator deletes them. */
     public void markReported() throws IOException {
         for (String name : unreported) {
             String kept = name.replace(UNREPORTED, "-stray");

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three numbers for each partition of a directory, each kind in a file of lines {@code topic
- * partition offset}: how far the log is durable ({@code recovery-point-offset-checkpoint}), where
- * it starts ({@code log-start-offset-checkpoint}), and its high watermark ({@code
+ * Three offsets for each partition of a directory, each in its own file with lines of {@code topic
+ * partition offset}: the recovery point ({@code recovery-point-offset-checkpoint}), the log start
+ * offset ({@code log-start-offset-checkpoint}) and the high watermark ({@code
  * replication-offset-checkpoint}). {@link CompactionCheckpoint} is written with them.
  *
- * <p>Crash story: see {@link Checkpoint}. An old file is a safe one: recovery reads more.
+ * <p>Crash safety: see {@link Checkpoint}. An outdated file is safe; recovery only reads more.
  */
 final class DirectoryCheckpoints {
 
@@ -40,13 +40,15 @@ final class DirectoryCheckpoints {
 
     private final CompactionCheckpoint compactions;
 
-    /** What a log showed before it was cut: nothing of that is to be noted any more. */
+    /**
+     * Each log's view from before a truncation, whose offsets must not be checkpointed any more.
+     */
     private final Map<PartitionName, LogView> cut = new HashMap<>();
 
-    /** Opened since the start: a clean shutdown before it says nothing about them any more. */
+    /** Logs opened since startup, for which the previous clean shutdown no longer counts. */
     private final Set<PartitionName> opened = ConcurrentHashMap.newKeySet();
 
-    /** Removed here, and still in the files. */
+    /** Removed from memory but still in the files. */
     private final Set<PartitionName> forgotten = new HashSet<>();
 
     /** Whether the file has a higher recovery point than memory, because the disk was full. */
@@ -120,8 +122,7 @@ final class DirectoryCheckpoints {
     }
 
     /**
-     * The log is about to be cut there. Durable when this returns.
-     *
+     * Lowers the checkpoints before the log is truncated there. Durable on return.
      * @param log null while it is being opened
      */
     synchronized void beforeCut(PartitionName partition, long offset, @Nullable PartitionLog log)
@@ -159,8 +160,8 @@ final class DirectoryCheckpoints {
     }
 
     /**
-     * A log of this name is about to be created. The files name no topic id, so they must have lost
-     * the offsets of an earlier log before a crash can apply them to this one.
+     * Call before creating a log with this name. The files contain no topic ID, so an earlier log's
+     * offsets must be removed from them before a crash can apply those to the new log.
      */
     synchronized void beforeCreation(PartitionName partition) throws IOException {
         forget(partition);

@@ -14,8 +14,9 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The partition directories in a log directory. One is renamed before its files are deleted, so
- * that after a crash it is either complete or counts as deleted. Nothing else is ever deleted here.
+ * The partition directories in a log directory. A directory is renamed before its files are
+ * deleted, so that after a crash it is either complete or marked as deleted. Nothing else is ever
+ * deleted here.
  */
 final class DirectoryFolders {
 
@@ -35,7 +36,7 @@ final class DirectoryFolders {
         this.path = path;
     }
 
-    /** The start of the name that a partition directory is given when it leaves. */
+    /** The name prefix of a partition directory that is deleted or set aside. */
     static String retiredName(PartitionName partition, UUID topicId) {
         String topic = partition.topic();
         return topic.substring(0, Math.min(topic.length(), TOPIC_CHARS_MAX))
@@ -45,7 +46,7 @@ final class DirectoryFolders {
                 + topicId;
     }
 
-    /** The partitions that are there, with the ids of their topics. Completes deletions. */
+    /** Lists the partitions with their topic IDs, and completes interrupted deletions. */
     Map<PartitionName, UUID> load() throws IOException {
         Map<PartitionName, UUID> topicIds = new HashMap<>();
         for (String name : disk.list(path)) {
@@ -70,7 +71,9 @@ final class DirectoryFolders {
                 || name.startsWith(".");
     }
 
-    /** False for a file, and for a partition directory whose creation a crash has interrupted. */
+    /**
+     * False for a file, and for a partition directory whose creation was interrupted by a crash.
+     */
     static boolean hasContent(Disk disk, Path directory) {
         try {
             return disk.list(directory).stream()
@@ -88,8 +91,7 @@ final class DirectoryFolders {
 
     /**
      * Removes a directory and its files.
-     *
-     * @param deletedName what it is called while its files go, without the suffix
+     * @param deletedName its name during the deletion, without the suffix
      */
     void remove(String name, String deletedName) throws IOException {
         Path deleted = path.resolve(deletedName + DELETED_SUFFIX);

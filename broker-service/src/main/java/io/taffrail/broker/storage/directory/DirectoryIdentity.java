@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose disk this is: {@code meta.properties}, written once. It keeps a node from serving the disk
- * of another node or cluster that was mounted in the wrong place.
+ * The owner of a log directory, written once to {@code meta.properties}. It prevents a node from
+ * serving the disk of another node or cluster that was mounted in the wrong place.
  */
 public record DirectoryIdentity(int nodeId, String clusterId, UUID directoryId) {
 
@@ -28,15 +28,15 @@ public record DirectoryIdentity(int nodeId, String clusterId, UUID directoryId) 
                 : null;
     }
 
-    /** Reads the identity, checks it, or gives the directory one. */
+    /** Reads and verifies the directory's identity, or creates one. */
     static DirectoryIdentity claim(
             Disk disk, Path directory, int nodeId, String clusterId, Supplier<UUID> ids)
             throws IOException {
         Path file = directory.resolve(FILE);
         DirectoryIdentity found = read(disk, directory);
         if (found == null) {
-            // Never the old id: a disk that was wiped has lost its records, and must not pass for
-            // the one that the cluster knows.
+            // Always a new ID: a wiped disk has lost its records, and must not be mistaken for the
+            // registered one.
             var fresh = new DirectoryIdentity(nodeId, clusterId, ids.get());
             Checkpoint.replace(disk, file, fresh.toText().getBytes(StandardCharsets.UTF_8));
             return fresh;

@@ -1,6 +1,8 @@
 package io.taffrail.broker.storage.directory;
 
-/** Told how long disks take, for metrics; called by the thread that waited, so it must be quick. */
+/**
+ * Receives disk latencies for metrics. Called on the thread that did the I/O, so it must be fast.
+ */
 public interface DiskObserver {
 
     DiskObserver NONE =
@@ -12,9 +14,9 @@ public interface DiskObserver {
                 public void onSynced(long tookNs) {}
             };
 
-    /** What one turn of a loop had gathered for a partition was checked and written. */
+    /** A partition's appends of one loop iteration were validated and written. */
     void onAppended(long tookNs);
 
-    /** A log became durable up to where it ended. */
+    /** A log was synced up to its end offset. */
     void onSynced(long tookNs);
 }

@@ -46,13 +46,15 @@ public final class GroupCommit implements LogSyncs {
     private List<Sync> waiting = new ArrayList<>();
     private final Set<Loop> aboutToWake = new HashSet<>();
 
-    /** Written under the lock: a sync that began after the threads were stopped would never run. */
+    /**
+     * Written under the lock: a sync that started after the threads had stopped would never run.
+     */
     private volatile boolean closed;
 
     private record Sync(PartitionLog log, Loop loop, SyncTask task, Runnable onSynced) {}
 
     /**
-     * @param observer told how long each sync took
+     * @param observer receives the duration of each sync
      */
     public GroupCommit(LogDirectory directory, Clock clock, DiskObserver observer) {
         this.clock = clock;
@@ -76,7 +78,7 @@ public final class GroupCommit implements LogSyncs {
 
     @Override
     public synchronized void request(PartitionLog log, Loop loop, Runnable onSynced) {
-        // From then on, closing a log makes it durable.
+        // After this is closed, closing a log makes it durable.
         SyncTask task = closed ? null : log.beginSync();
         if (task == null) {
             return;
@@ -159,7 +161,7 @@ public final class GroupCommit implements LogSyncs {
         fileSyncs.execute(() -> sync.loop.execute(outcome(sync)));
     }
 
-    /** Syncs one log; what its loop has to do then. */
+    /** Syncs one log, and returns the follow-up task for its loop. */
     private Runnable outcome(Sync job) {
         try {
             long beganNs = clock.nanoTime();
@@ -175,7 +177,7 @@ public final class GroupCommit implements LogSyncs {
         }
     }
 
-    /** Passed on to the loop: if it ended this thread, all logs would wait for ever. */
+    /** Rethrows on the loop: if the error ended this thread, all logs would wait forever. */
     private static Runnable thrown(Throwable bug) {
         return () -> {
             switch (bug) {
@@ -191,14 +193,17 @@ public final class GroupCommit implements LogSyncs {
         job.onSynced.run();
     }
 
-    /** Only names and epochs were left to write, and they will fit when there is room. */
+    /** Only directory entries and epochs remained to be written; retry until there is space. */
     private void tryLater(Sync job) {
         job.log.abandonSync(job.task);
         job.onSynced.run();
         job.loop.schedule(FULL_DISK_RETRY_MS, () -> request(job.log, job.loop, job.onSynced));
     }
 
-    /** Ends the threads once they have done every sync that was begun: its log waits for it. */
+    /**
+     * Stops the threads after they have completed every started sync, because its log is waiting
+     * for it.
+     */
     @Override
     public void close() {
         synchronized (this) {

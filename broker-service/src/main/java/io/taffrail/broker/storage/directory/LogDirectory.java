@@ -28,11 +28,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One directory of partition directories on one disk, locked for one node. Starting it reads names
- * and checkpoints only; a log is opened when it is first needed. When the disk fails, the directory
- * goes offline for good, with all of its partitions, and the others serve on.
+ * A directory of partition logs on one disk, locked by one node. Opening it reads only names and
+ * checkpoints; a log is opened on first use. If the disk fails, the directory and all its
+ * partitions go offline permanently, and other directories remain in service.
  *
- * <p>Safe on any thread; opening, closing and deleting one partition are not to overlap.
+ * <p>Thread-safe, but opening, closing and deleting the same partition must not overlap.
  */
 public final class LogDirectory {
 
@@ -82,11 +82,10 @@ public final class LogDirectory {
     }
 
     /**
-     * Locks and reads the directory, which is created when it is missing, and puts back into its
-     * logs what a crash has left in the journal alone.
-     *
-     * @param ids gives a new directory and each journal an id: one that there has never been
-     * @param onOffline told once, on the thread that met the failure
+     * Locks and reads the directory, creating it if necessary, and replays the journal into its
+     * logs after a crash.
+     * @param ids supplies globally unique IDs for a new directory and for each journal
+     * @param onOffline called once, on the thread that encountered the failure
      */
     public static LogDirectory open(
             Disk disk,
@@ -107,7 +106,7 @@ public final class LogDirectory {
                 VolumeLimits.none());
     }
 
-    /** The same with limits, and a journal of another size. */
+    /** Opens the directory with explicit limits and journal size. */
     public static LogDirectory open(
             Disk device,
             Path path,
@@ -129,7 +128,7 @@ public final class LogDirectory {
                     new Journal(disk, path, ids.get(), journalSize.within(disk.totalBytes(path)));
             var directory =
                     new LogDirectory(disk, path, identity, lock, wasClean, journal, onOffline);
-            // From now on a stop is unclean until close() says otherwise.
+            // From here on, a shutdown is unclean unless close() completes.
             disk.delete(cleanFile);
             disk.syncDirectory(path);
             directory.topicIds.putAll(directory.folders.load());
@@ -142,7 +141,7 @@ public final class LogDirectory {
         }
     }
 
-    /** After a clean stop there is nothing in it that the logs lack. */
+    /** After a clean shutdown, the journal has nothing that the logs lack. */
     private void replayJournal(Supplier<UUID> ids) throws IOException {
         if (!disk.exists(path.resolve(Journal.DIRECTORY))) {
             return;
@@ -162,17 +161,17 @@ public final class LogDirectory {
         return partition != null && holds(partition);
     }
 
-    /** In one step: of a journal without its last orders to forget nothing may be put back. */
+    /** Atomic, because a journal that has lost its last discard entries must not be replayed. */
     private void removeJournal() throws IOException {
         folders.remove(Journal.DIRECTORY, Journal.DIRECTORY);
     }
 
-    /** What the start put back from the journal. */
+    /** The result of the journal replay at startup. */
     public JournalReplay.Replayed replayed() {
         return replayed;
     }
 
-    /** Makes the tails of open logs durable together. */
+    /** The journal, which makes the tails of open logs durable together. */
     public Journal journal() {
         return journal;
     }
@@ -193,12 +192,12 @@ public final class LogDirectory {
         return identity.directoryId();
     }
 
-    /** Whether the node closed this directory itself the last time. */
+    /** Whether the directory was last closed cleanly. */
     public boolean wasClean() {
         return wasClean;
     }
 
-    /** Why the directory is offline, or null while it serves. */
+    /** Why the directory is offline, or null if it is online. */
     public @Nullable IOException failure() {
         return failure.get();
     }
@@ -207,12 +206,12 @@ public final class LogDirectory {
         return failure.get() != null;
     }
 
-    /** The partitions that live here and the ids of their topics; no log is opened for this. */
+    /** The partitions in this directory and their topic IDs. Opens no log. */
     public Map<PartitionName, UUID> partitions() {
         return Map.copyOf(topicIds);
     }
 
-    /** The topic whose records the partition's files hold, or null when it has none here. */
+    /** The topic ID of the partition's local files, or null if it has none here. */
     public @Nullable UUID topicId(PartitionName partition) {
         return topicIds.get(partition);
     }
@@ -221,7 +220,7 @@ public final class LogDirectory {
         return topicIds.containsKey(partition);
     }
 
-    /** Whether retention or compaction may have anything to do in a log that is not open. */
+    /** Whether retention or compaction may have work to do in a closed log. */
     public boolean hasTooMuch(PartitionName partition, LogConfig config, long nowMs)
             throws IOException {
         Path directory = path.resolve(partition.directoryName());
@@ -246,7 +245,6 @@ public final class LogDirectory {
         return openLogs.containsKey(partition);
     }
 
-    /** The logs that are open. */
     public Map<PartitionName, PartitionLog> openLogs() {
         return Map.copyOf(openLogs);
     }
@@ -269,10 +267,9 @@ public final class LogDirectory {
     }
 
     /**
-     * Opens the log of a partition, which is created when it is not here.
-     *
-     * @throws IOException when the directory is offline, the disk fails, the partition's data is
-     *     another topic's of the same name, or is damaged
+     * Opens a partition's log, creating it if necessary.
+     * @throws IOException if the directory is offline, the disk fails, or the existing data is
+     * damaged or belongs to another topic with the same name
      */
     public PartitionLog openLog(
             PartitionName partition, UUID topicId, LogConfig config, BatchValidator validator)
@@ -299,7 +296,7 @@ public final class LogDirectory {
                 PartitionMetadata.create(disk, directory, topicId);
                 disk.syncDirectory(path);
             }
-            // What recovery cuts off must not come back either.
+            // Data that recovery truncates must not be replayed later either.
             journal.forget(partition.directoryName());
             var start =
                     new LogRecovery.Start(
@@ -326,14 +323,12 @@ public final class LogDirectory {
         }
     }
 
-    /**
-     * Closes a log for good and removes it, records and all. Its loop must have stopped using it.
-     */
+    /** Closes and deletes a log. Its loop must have stopped using it. */
     public void deleteLog(PartitionName partition) throws IOException {
         moves.deleteLog(partition);
     }
 
-    /** Closes a log in the clean way, to be opened again later. On the loop that owns it. */
+    /** Closes a log cleanly, so that it can be reopened. Call on the loop that owns it. */
     public void closeLog(PartitionName partition) throws IOException {
         PartitionLog log = openLogs.get(partition);
         if (log != null) {
@@ -345,23 +340,23 @@ public final class LogDirectory {
                 throw e;
             }
             checkpoints.note(partition, log);
-            // Not before: one that could not be closed must not pass for a clean one.
+            // Only after success: a log that failed to close must not be considered clean.
             openLogs.remove(partition);
         }
     }
 
     /**
-     * Writes how far each log is durable, where it starts, and its high watermark. To be called now
-     * and then: the longer ago, the more a start after a crash has to read.
-     *
-     * @param highWatermarkOf a partition's high watermark, or -1 to keep what was written last
+     * Writes each log's recovery point, start offset and high watermark. Call periodically: the
+     * older the checkpoint, the more recovery has to read after a crash.
+     * @param highWatermarkOf a partition's high watermark, or -1 to keep the last written value
      * @return false if the disk is full or offline
      */
     public boolean checkpoint(ToLongFunction<PartitionName> highWatermarkOf) throws IOException {
         if (isOffline() || disk.space().isDepleted()) {
             return false;
         }
-        // Or the offsets of a log that is being deleted could be noted for its successor.
+        // Without the lock, the offsets of a log that is being deleted could be recorded for its
+        // successor.
         synchronized (checkpoints) {
             openLogs.forEach((partition, log) -> checkpoints.note(partition, log));
             for (PartitionName partition : topicIds.keySet()) {
@@ -372,7 +367,7 @@ public final class LogDirectory {
             checkpoints.write();
             return true;
         } catch (DiskFullException e) {
-            // The older checkpoint stands; a start would only read more.
+            // The previous checkpoint remains valid; recovery would only read more.
             return false;
 
         } catch (IOException e) {
@@ -394,8 +389,8 @@ public final class LogDirectory {
     }
 
     /**
-     * Ends the use of the directory. When every log was closed by {@link #closeLog} the next start
-     * trusts what it finds; but not after a crash that some log has not been checked since.
+     * Closes the directory. The next start skips recovery if every log was closed by {@link
+     * #closeLog}, unless some log has not been recovered since an earlier crash.
      */
     public void close(ToLongFunction<PartitionName> highWatermarkOf) throws IOException {
         boolean areAllClosed = openLogs.isEmpty() && !hasUncleanLog;

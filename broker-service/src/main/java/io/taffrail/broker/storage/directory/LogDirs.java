@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All the log directories of a broker. One that cannot be opened, or that fails later, is counted
- * out; the broker serves what the others hold. Safe on any thread.
+ * All log directories of a broker. A directory that cannot be opened or fails later is excluded,
+ * and the broker serves the others. Thread-safe.
  */
 public final class LogDirs {
 
@@ -33,9 +33,9 @@ public final class LogDirs {
     }
 
     /**
-     * @param ids gives new directories their ids
-     * @param onOffline told once for each directory that fails after it was opened
-     * @throws IOException when not one of them can be opened
+     * @param ids supplies the IDs of new directories
+     * @param onOffline called once for each directory that fails after it was opened
+     * @throws IOException if no directory can be opened
      */
     public static LogDirs open(
             Disk disk,
@@ -56,7 +56,7 @@ public final class LogDirs {
                 VolumeLimits.none());
     }
 
-    /** The same with limits, and journals of another size. */
+    /** Opens the directories with explicit limits and journal size. */
     public static LogDirs open(
             Disk disk,
             List<Path> paths,
@@ -93,17 +93,17 @@ public final class LogDirs {
         return new LogDirs(List.copyOf(directories), unopened);
     }
 
-    /** Those that were opened, even if they have failed since. */
+    /** The directories that were opened, even if they have failed since. */
     public List<LogDirectory> directories() {
         return directories;
     }
 
-    /** Those that could not be opened, and why. */
+    /** The directories that could not be opened, and why. */
     public Map<Path, IOException> unopened() {
         return Map.copyOf(unopened);
     }
 
-    /** The directory that holds the partition, offline or not; null when it is new here. */
+    /** The directory that holds the partition, even if offline; null if there is none. */
     public @Nullable LogDirectory holderOf(PartitionName partition) {
         for (LogDirectory directory : directories) {
             if (directory.holds(partition)) {
@@ -114,8 +114,8 @@ public final class LogDirs {
     }
 
     /**
-     * Where a new partition goes: to the directory with space that has the fewest; null when all
-     * failed.
+     * The directory for a new partition: the one with free space and the fewest partitions; null if
+     * all have failed.
      */
     public @Nullable LogDirectory leastUsed() {
         return directories.stream()
@@ -126,7 +126,7 @@ public final class LogDirs {
                 .orElse(null);
     }
 
-    /** Closes every directory, whatever happens to the others. */
+    /** Closes every directory, even if closing another one fails. */
     public void close(ToLongFunction<PartitionName> highWatermarkOf) throws IOException {
         IOException first = null;
         for (LogDirectory directory : directories) {

@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes logs, or parts of them, out of a log directory and into it, and keeps the journal and the
- * checkpoints in step: both know a log by its name alone. On the loop that owns the log.
+ * Moves logs, or parts of them, out of and into a log directory. It keeps the journal and the
+ * checkpoints consistent, because both identify a log only by name. Call on the loop that owns the
+ * log.
  */
 public final class LogMoves {
 
@@ -55,7 +56,7 @@ public final class LogMoves {
         checkpoints.forgetAll(name -> !topicIds.containsKey(name) && which.test(name));
     }
 
-    /** The same for one name. */
+    /** Drops the checkpoints of one log if it is not here. */
     public void forgetMissingLog(PartitionName partition) {
         if (!topicIds.containsKey(partition)) {
             checkpoints.forget(partition);
@@ -82,7 +83,9 @@ public final class LogMoves {
         };
     }
 
-    /** Whatever has the partition's name here is not known to be its log. */
+    /**
+     * Sets aside any directory with the partition's name, because it is not known to be its log.
+     */
     void makeRoomFor(PartitionName partition) throws IOException {
         if (DirectoryFolders.hasContent(disk, path.resolve(partition.directoryName()))) {
             strays.setAside(
@@ -94,9 +97,7 @@ public final class LogMoves {
         checkpoints.beforeCreation(partition);
     }
 
-    /**
-     * Closes a log for good and removes it, records and all. Its loop must have stopped using it.
-     */
+    /** Closes and deletes a log. Its loop must have stopped using it. */
     void deleteLog(PartitionName partition) throws IOException {
         UUID topicId = release(partition);
         if (topicId != null) {
@@ -112,7 +113,7 @@ public final class LogMoves {
         checkpoints.forget(partition);
     }
 
-    /** Needs no space. Without its topic id, what a crash leaves is a stray log. */
+    /** Needs no free space. The topic ID is deleted first, so a crash leaves a stray log. */
     private void deleteInPlace(Path directory) throws IOException {
         if (disk.exists(directory)) {
             disk.delete(directory.resolve(LogFiles.PARTITION_METADATA));
@@ -122,7 +123,7 @@ public final class LogMoves {
         }
     }
 
-    /** As {@link #deleteLog}, but the files stay as a stray log. */
+    /** Like {@link #deleteLog}, but keeps the files as a stray log. */
     public void setAside(PartitionName partition, String why) throws IOException {
         UUID topicId = release(partition);
         if (topicId != null) {
@@ -142,7 +143,7 @@ public final class LogMoves {
         return topicIds.remove(partition);
     }
 
-    /** Keeps a copy of an open log's records from the offset on, as a stray log. */
+    /** Copies an open log's records from the offset on to a stray log. */
     public void preserve(PartitionName partition, long fromOffset, String why) throws IOException {
         var view = Objects.requireNonNull(openLogs.get(partition)).view();
         strays.copyRecords(
@@ -180,7 +181,7 @@ public final class LogMoves {
         disk.rename(stray.path(), directory);
         disk.syncDirectory(path);
         strays.adopted(stray);
-        // Damage before the last segment must not pass for a torn write, which is truncated.
+        // Damage before the last segment must not be mistaken for a torn write and truncated.
         checkpoints.assumeDurable(
                 partition,
                 disk.list(directory).stream()

@@ -7,14 +7,13 @@ import io.taffrail.kernel.runtime.Loop;
 public interface LogSyncs extends AutoCloseable {
 
     /**
-     * Requests that everything in the log becomes durable. On the log's loop.
-     *
-     * @param onSynced runs on the loop each time the synced offset has moved, or a sync has met a
-     *     full disk
+     * Requests a sync of the whole log. Call on the log's loop.
+     * @param onSynced runs on the loop each time the synced offset has advanced or a sync has
+     * failed on a full disk
      */
     void request(PartitionLog log, Loop loop, Runnable onSynced);
 
-    /** Completes the syncs that have begun, and begins no more. */
+    /** Completes the syncs in progress, and starts no more. */
     @Override
     void close();
 }

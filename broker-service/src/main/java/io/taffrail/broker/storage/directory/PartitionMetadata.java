@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code partition.metadata}: the id of the topic whose records these are, by which a topic that
- * was deleted and made again under its name never serves the old records.
+ * The {@code partition.metadata} file with the log's topic ID. It ensures that a topic that is
+ * deleted and recreated under the same name never serves the old records.
  */
 final class PartitionMetadata {
 
@@ -19,7 +19,9 @@ final class PartitionMetadata {
 
     private PartitionMetadata() {}
 
-    /** Makes the partition's directory with this file in it; the parent still has to be synced. */
+    /**
+     * Creates the partition's directory with this file. The caller must sync the parent directory.
+     */
     static void create(Disk disk, Path directory, UUID topicId) throws IOException {
         disk.createDirectories(directory);
         String text = "version: 0\n" + TOPIC_ID + topicId + "\n";
@@ -29,7 +31,7 @@ final class PartitionMetadata {
                 text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The topic's id, or null when the file is missing or names none. */
+    /** The topic ID, or null if the file is missing or has no valid ID. */
     static @Nullable UUID read(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(LogFiles.PARTITION_METADATA);
         if (!disk.exists(file)) {

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a log directory holds besides the logs of replicas: logs and parts of logs that the broker
- * has set aside instead of deleting them, and directories that it does not recognize. Only an
- * operator removes them. Safe on any thread.
+ * The contents of a log directory other than replica logs: logs and parts of logs that the broker
+ * has set aside instead of deleting them, and unrecognized directories. Only an operator removes
+ * them. Thread-safe.
  */
 public final class StrayLogs {
 
@@ -51,7 +51,7 @@ public final class StrayLogs {
                 path.resolve(name));
     }
 
-    /** Those that are still there. */
+    /** The stray logs that still exist. */
     public List<StrayLog> list() {
         var strays = new ArrayList<StrayLog>();
         for (String name : names) {
@@ -78,7 +78,9 @@ public final class StrayLogs {
         }
     }
 
-    /** A replica's log takes that name, so it must not be listed, or removed, as a stray log. */
+    /**
+     * Unlists a name that a replica's log is taking, so that it cannot be removed as a stray log.
+     */
     void forget(PartitionName partition) {
         names.remove(partition.directoryName());
     }

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Decides which logs are made durable through the journal. It writes their bytes a second time, but
- * into space that exists, which takes a third of the time of syncing a file that has grown.
+ * Decides which logs are made durable through the journal. The journal writes their bytes a second
+ * time, but into preallocated space, which takes a third of the time of syncing a file that has
+ * grown.
  */
 public final class CommitPlan {
     /**
@@ -17,7 +18,7 @@ public final class CommitPlan {
     private final int roomBytes;
 
     /**
-     * @param roomBytes of a frame of the journal
+     * @param roomBytes the payload capacity of a journal frame
      */
     public CommitPlan(int roomBytes) {
         this.roomBytes = roomBytes;

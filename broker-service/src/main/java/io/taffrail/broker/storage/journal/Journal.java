@@ -15,30 +15,30 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the tails of many logs durable with one sync of one file, where each log's own sync would
- * be a write and a commit of the file system's journal. The bytes are in the segments as ever, and
- * readers find them there; what a crash takes from a segment, the next start puts back from here
- * ({@link JournalReplay}).
+ * Makes the tails of many logs durable with one sync of one file. Syncing each log would cost a
+ * write and a file system journal commit per log. The bytes are still written to the segments,
+ * where readers find them; after a crash, {@link JournalReplay} restores what the segments have
+ * lost.
  *
- * <p>It goes round a few files. One is begun again when the segments whose tails it holds are
- * durable themselves, which {@link #settle} sees to, in good time and on a thread of its own.
- * Before a log drops what may be in here, {@link #forget} makes sure that it will not be put back.
+ * <p>The journal cycles through a few files. A file is reused once the segments whose tails it
+ * holds have been synced, which {@link #settle} does ahead of time on a separate thread. Before a
+ * log drops data that may be in the journal, {@link #forget} ensures that it is not replayed.
  *
- * <p>Safe on any thread.
+ * <p>Thread-safe.
  */
 public final class Journal {
 
     public static final String DIRECTORY = "journal";
 
     /**
-     * @param regionCount how many files, at least three
-     * @param regionBytes how long each may become
-     * @param frameBytes how much may become durable at once, at most a region
+     * @param regionCount the number of files, at least three
+     * @param regionBytes the maximum size of each file
+     * @param frameBytes the maximum size of one commit, at most a region
      */
     public record Size(int regionCount, int regionBytes, int frameBytes) {
         public static final Size DEFAULT = new Size(4, 16 << 20, 1 << 20);
 
-        /** With smaller files, if these would take more than a sixteenth of the disk. */
+        /** Shrinks the files if they would take more than a sixteenth of the disk. */
         public Size within(long diskBytes) {
             long fitting = diskBytes / 16 / regionCount / frameBytes * frameBytes;
             return diskBytes == 0
@@ -68,8 +68,8 @@ public final class Journal {
     private @Nullable IOException failure;
 
     /**
-     * @param directory the log directory; nothing is written to it before there is a tail
-     * @param id that no producer can know, so that no record passes for a frame
+     * @param directory the log directory; nothing is written to it before the first commit
+     * @param id unpredictable for producers, so that no record can be mistaken for a frame
      */
     public Journal(Volume disk, Path directory, UUID id, Size size) {
         this.disk = disk;
@@ -78,7 +78,7 @@ public final class Journal {
         this.size = size;
     }
 
-    /** The journal that a file of that name is of, or null when it is of none. */
+    /** The journal ID in a file name, or null if it is not the name of a journal file. */
     static @Nullable UUID idOf(String fileName) {
         try {
             return UUID.fromString(fileName.substring(0, Math.max(0, fileName.lastIndexOf('.'))));
@@ -93,17 +93,17 @@ public final class Journal {
     }
 
     /**
-     * Makes the tails of these tasks durable at once.
-     *
-     * @return how many bytes were written; 0 when that cannot be now, and each task is to be run
-     *     for itself: there is no space, it is too much, or a log is about to be cut
+     * Makes the tails of these tasks durable with one write.
+     * @return the number of bytes written, or 0 if each task must be run separately because there
+     * is no space, the tails are too large, or a log is about to be truncated
      */
     public synchronized int commit(List<SyncTask> tasks) throws IOException {
         throwIfFailed();
         var tails = new ArrayList<LogTail>(tasks.size());
         int entryBytes = 0;
         for (SyncTask task : tasks) {
-            // Before the tail is read: a cut drops the tail first, and then looks here.
+            // Add before reading the tail: a truncation drops the tail first, and then checks this
+            // set.
             logs.add(task.log());
             LogTail tail = task.tail();
             if (tail == null) {
@@ -134,9 +134,8 @@ public final class Journal {
     }
 
     /**
-     * Makes the log's segments durable without the journal, and then sees to it that nothing of the
-     * log is ever put back from what the journal holds now. To be called before the log drops
-     * something, on the loop that owns it.
+     * Syncs the log's segments, and then ensures that none of its current journal entries is ever
+     * replayed. Call on the log's loop before the log drops data.
      */
     public void forget(String log) throws IOException {
         // Opening a log must not wait for the commit of others.
@@ -165,12 +164,15 @@ public final class Journal {
         return regions.stream().flatMap(each -> each.segmentsOf(log).stream()).distinct().toList();
     }
 
-    /** A log was deleted: the next {@link #erase} removes its records from the files. */
+    /**
+     * Called after a log is deleted, so that the next {@link #erase} removes its records from the
+     * files.
+     */
     public synchronized void requestErasure() {
         eraseBeforeSequence = regions.isEmpty() ? 0 : nextSequence;
     }
 
-    /** Removes the frames from before {@link #requestErasure}. Others may commit meanwhile. */
+    /** Removes the frames from before {@link #requestErasure}. Commits may run concurrently. */
     public void erase() throws IOException {
         try {
             long sequence = leaveErasedRegion();
@@ -197,7 +199,7 @@ public final class Journal {
         if (regions.isEmpty()) {
             return;
         }
-        // Until a frame says so, recovery requires the older ones.
+        // Recovery requires the older frames until a new frame marks them as obsolete.
         write(begin(JournalFrame.ALIGNMENT), List.of());
         for (JournalRegion region : regions) {
             region.eraseBefore(sequence);
@@ -219,7 +221,8 @@ public final class Journal {
                 if (!regions.get(current).isBegun()) {
                     throw e;
                 }
-                // The next file has its beginning already, and to forget makes room for others.
+                // The next file's first block is already allocated, and the discard lets the log
+                // free space.
                 rotate();
                 writeForget(log);
             }
@@ -236,7 +239,7 @@ public final class Journal {
         write(next, List.of(log));
     }
 
-    /** A frame that fits into what is left of the current file, which is another one if need be. */
+    /** Starts a frame, rotating to the next file if it does not fit into the current one. */
     private JournalFrame begin(int frameBytes) throws IOException {
         JournalFrame next = frame;
         if (next == null) {
@@ -256,7 +259,10 @@ public final class Journal {
         nextSequence++;
     }
 
-    /** Each file has room for an order to forget from the beginning, also when the disk is full. */
+    /**
+     * Preallocates each file's first block, so that a discard entry can be written even on a full
+     * disk.
+     */
     private void open() throws IOException {
         disk.createDirectories(path);
         var opened = new ArrayList<JournalRegion>();
@@ -290,8 +296,8 @@ public final class Journal {
     }
 
     /**
-     * Goes on in the next file. The one after it has to be settled as well: when that is begun, it
-     * must not have counted for the frame before, of which a crash may make the last one.
+     * Switches to the next file. The file after it must be settled too: when that one is reused,
+     * the preceding frame, which a crash may leave as the last one, must not depend on it.
      */
     private void rotate() throws IOException {
         int next = (current + 1) % regions.size();
@@ -306,7 +312,7 @@ public final class Journal {
         syncThreads = threads;
     }
 
-    /** Whether {@link #settle} has something to do. */
+    /** Whether {@link #settle} has work to do. */
     public synchronized boolean isToBeSettled() {
         return failure == null && toBeSettled() != null;
     }
@@ -321,10 +327,7 @@ public final class Journal {
         return null;
     }
 
-    /**
-     * Makes durable by themselves the segments whose tails are in files that are full. Others may
-     * commit meanwhile.
-     */
+    /** Syncs the segments whose tails are in full journal files. Commits may run concurrently. */
     public void settle() throws IOException {
         JournalRegion region = toBeSettled();
         while (region != null) {
@@ -352,8 +355,8 @@ public final class Journal {
                 throw failed(e);
             }
             synchronized (this) {
-                // Not when a commit was faster, and the region has other tails of these segments by
-                // now.
+                // Skip if a commit has reused the region, which may now hold newer tails of these
+                // segments.
                 if (region.firstSequence() != firstSequence) {
                     return;
                 }
@@ -368,7 +371,7 @@ public final class Journal {
         }
     }
 
-    /** What the disk holds after a failure is unknown, so nothing is tried again. */
+    /** Records a permanent failure. The disk's contents are then unknown, so nothing is retried. */
     private synchronized IOException failed(IOException cause) {
         if (failure == null && !(cause instanceof DiskFullException)) {
             failure = cause;

@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * What the {@link Journal} writes and syncs at once: tails of logs, or the order to forget those of
- * one log. The layout is in {@code docs/formats/journal.md}; a frame begins at a multiple of {@link
+ * The unit that the {@link Journal} writes and syncs: log tails, or a discard entry for one log.
+ * The layout is in {@code docs/formats/journal.md}. A frame starts at a multiple of {@link
  * #ALIGNMENT} and is padded to one, so that no write touches a sector of an earlier frame.
  */
 final class JournalFrame {
@@ -33,33 +33,32 @@ final class JournalFrame {
     private static final byte FORGET = 2;
     private static final byte[] PADDING_BYTES = new byte[ALIGNMENT];
 
-    /** What an entry takes besides its name and its bytes. */
+    /** The size of an entry without its name and payload. */
     private static final int ENTRY_BYTES = 1 + 2 + 8 + 8 + 4;
 
     /**
-     * Where a frame stands in its journal, as its first bytes tell.
-     *
-     * @param sequence one more than that of the frame before
-     * @param oldest the frames from that one on counted when this one was written
+     * The frame's position in its journal.
+     * @param sequence one more than that of the previous frame
+     * @param oldest the oldest frame that was still required when this one was written
      */
     record Header(UUID journal, long sequence, long oldest, int sizeBytes) {}
 
-    /** What a frame says, in the order in which it was written. */
+    /** An entry of a frame. Entries are in the order in which they were written. */
     sealed interface Entry {
         String log();
 
-        /** These bytes belong there. They are the frame's own memory. */
+        /** Bytes that belong at a position in a segment. The buffer shares the frame's memory. */
         record Tail(String log, long segmentBaseOffset, long position, ByteBuffer bytes)
                 implements Entry {}
 
-        /** What earlier frames say of that log does not hold any more. */
+        /** Invalidates that log's entries in earlier frames. */
         record Forget(String log) implements Entry {}
     }
 
     private final ByteBuffer buffer;
 
     /**
-     * @param capacityBytes of the longest frame, a multiple of {@link #ALIGNMENT}
+     * @param capacityBytes the maximum frame size, a multiple of {@link #ALIGNMENT}
      */
     JournalFrame(int capacityBytes) {
         buffer =
@@ -68,12 +67,12 @@ final class JournalFrame {
                         .slice(0, capacityBytes);
     }
 
-    /** How many bytes the tail takes in a frame. */
+    /** The size of the tail's entry in a frame. */
     static int sizeOf(LogTail tail) {
         return ENTRY_BYTES + nameOf(tail.log()).length + tail.bytes();
     }
 
-    /** How long a frame with so many bytes of entries is. */
+    /** The size of a frame with that many bytes of entries. */
     static int sizeWith(int entryBytes) {
         return (HEADER_BYTES + entryBytes + ALIGNMENT - 1) & -ALIGNMENT;
     }
@@ -120,8 +119,8 @@ final class JournalFrame {
     }
 
     /**
-     * The frame as it goes to the disk; valid until the next is begun. The checksum is over the
-     * padding too, so that a frame of which the disk took all but that does not pass for whole.
+     * The encoded frame; valid until the next one is started. The checksum covers the padding, so
+     * that a frame is not considered intact if only its padding was lost.
      */
     ByteBuffer finished() {
         int sizeBytes = sizeWith(buffer.position() - HEADER_BYTES);
@@ -136,14 +135,14 @@ final class JournalFrame {
         return (int) crc.getValue();
     }
 
-    /** How long the frame is of which these are the first bytes; -1 when they are not of one. */
+    /** The size of the frame that starts with these bytes; -1 if they are not a frame header. */
     static int sizeFrom(ByteBuffer start) {
         boolean isFrame = start.limit() >= HEADER_BYTES && start.getInt(0) == MAGIC;
         int sizeBytes = isFrame ? start.getInt(SIZE_AT) : -1;
         return sizeBytes >= HEADER_BYTES ? sizeBytes : -1;
     }
 
-    /** Whether this is a frame as it was written. */
+    /** Whether the frame's size and checksum are valid. */
     static boolean isWhole(ByteBuffer frame) {
         return frame.limit() == sizeFrom(frame) && frame.getInt(CRC_AT) == checksum(frame);
     }
@@ -156,7 +155,7 @@ final class JournalFrame {
                 frame.getInt(SIZE_AT));
     }
 
-    /** What a whole frame says. */
+    /** The entries of an intact frame. */
     static List<Entry> entriesOf(ByteBuffer frame) {
         var entries = new ArrayList<Entry>();
         ByteBuffer rest = frame.slice(HEADER_BYTES, frame.limit() - HEADER_BYTES);

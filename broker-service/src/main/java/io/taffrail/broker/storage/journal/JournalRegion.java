@@ -13,9 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One of the files that a {@link Journal} goes round. It can be written from its beginning again
- * once the segments whose tails are in it are durable themselves. Everything here is under the
- * journal's lock.
+ * One of the files that a {@link Journal} cycles through. It can be reused once the segments whose
+ * tails it holds have been synced. Guarded by the journal's lock.
  */
 final class JournalRegion {
 
@@ -29,10 +28,10 @@ final class JournalRegion {
     private int endPosition;
     private long firstSequence;
 
-    /** The segments that would lack something without this region. */
+    /** The segments whose durability depends on this region. */
     private final Map<String, Set<Segment>> unsettled = new HashMap<>();
 
-    /** The logs of which a frame is in the file, although perhaps one that does not count. */
+    /** The logs that appear in a frame in the file, possibly an obsolete one. */
     private final Set<String> mentioned = new HashSet<>();
 
     JournalRegion(AppendFile file, int capacityBytes) {
@@ -48,7 +47,7 @@ final class JournalRegion {
         return unsettled.isEmpty();
     }
 
-    /** Of the first frame that was written since the region was last begun. */
+    /** The sequence of the first frame since the region was last reset. */
     long firstSequence() {
         return firstSequence;
     }
@@ -58,19 +57,18 @@ final class JournalRegion {
         firstSequence = sequence;
     }
 
-    /** Whether a frame was written since the region was last begun. */
+    /** Whether a frame has been written since the region was last reset. */
     boolean isBegun() {
         return endPosition > 0;
     }
 
     /**
-     * Writes a frame behind the others, durably.
-     *
-     * @param logs that are in it
-     * @throws DiskFullException when the file is still to grow and cannot; the frame is not there
+     * Appends a frame durably.
+     * @param logs the logs in the frame
+     * @throws DiskFullException if the file must grow and cannot; the frame is then not written
      */
     void write(ByteBuffer frame, Collection<String> logs) throws IOException {
-        // Before it is known whether it succeeds: a failed write may be found later.
+        // Record them before the write: even a failed write may be found on disk later.
         mentioned.addAll(logs);
         int length = frame.remaining();
         if (endPosition + length > preparedBytes) {
@@ -78,19 +76,16 @@ final class JournalRegion {
         }
         file.overwriteDurably(frame, endPosition);
         if (endPosition == 0) {
-            // Only now nothing counts any more that was in the file before.
+            // The file's previous contents become obsolete only now.
             mentioned.retainAll(Set.copyOf(logs));
         }
         endPosition += length;
     }
 
-    /**
-     * Frames go into blocks that were written before, so that the file system has nothing to
-     * commit.
-     */
+    /** Preallocates with zeros, so that writing a frame needs no file system journal commit. */
     private void prepare(int neededBytes) throws IOException {
         try {
-            // A journal that is hardly used stays small.
+            // Grow gradually, so that a rarely used journal stays small.
             int step = Math.min(preparedBytes, GROWTH_BYTES_MAX);
             growTo(Math.clamp(preparedBytes + step, neededBytes, capacityBytes));
         } catch (DiskFullException e) {
@@ -112,7 +107,9 @@ final class JournalRegion {
         preparedBytes = sizeBytes;
     }
 
-    /** Erases what earlier rounds have left, and all frames if they began before that sequence. */
+    /**
+     * Erases the data of earlier cycles, and all frames if the first is older than that sequence.
+     */
     void eraseBefore(long sequence) throws IOException {
         int keptBytes = firstSequence < sequence ? 0 : endPosition;
         // The first block stays allocated for a discard entry.

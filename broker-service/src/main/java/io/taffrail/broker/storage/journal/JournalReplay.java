@@ -19,22 +19,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts back into segments what a {@link Journal} has made durable for them, after a crash and
- * before any log is opened. What the segments have of it already is written again, byte for byte
- * the same.
+ * Restores the data in a {@link Journal} to the segments, after a crash and before any log is
+ * opened. Data that the segments already have is overwritten with identical bytes.
  *
- * <p>When one of the frames that count is missing, nothing is put back: what later ones say of a
- * log that was cut could make a mixture of two histories, without any sign of it. Each log is then
- * as long as its segments are, as after a crash without a journal.
+ * <p>If a required frame is missing, nothing is replayed: later entries of a truncated log could
+ * otherwise mix two histories undetectably. Each log then ends where its segments end, as after a
+ * crash without a journal.
  */
 public final class JournalReplay {
 
     /**
-     * What was found.
-     *
-     * @param frames that counted
-     * @param bytes that were written into segments
-     * @param damage what is missing, or null
+     * The result of a replay.
+     * @param frames the number of required frames
+     * @param bytes the bytes written to segments
+     * @param damage a description of what is missing, or null
      */
     public record Replayed(int frames, long bytes, @Nullable String damage) {
         public static final Replayed NOTHING = new Replayed(0, 0, null);
@@ -52,7 +50,7 @@ public final class JournalReplay {
 
     /**
      * @param directory the log directory
-     * @param isLog whether a directory of that name has a log that is to be kept
+     * @param isLog whether a directory of that name holds a log that is to be kept
      */
     public JournalReplay(Volume disk, Path directory, Predicate<String> isLog) {
         this.disk = disk;
@@ -105,7 +103,7 @@ public final class JournalReplay {
         }
     }
 
-    /** By their sequence. */
+    /** All frames by sequence. */
     private TreeMap<Long, Found> findFrames() throws IOException {
         var frames = new TreeMap<Long, Found>();
         Path path = directory.resolve(Journal.DIRECTORY);
@@ -138,7 +136,7 @@ public final class JournalReplay {
         }
     }
 
-    /** The frame that begins there, or null when none does that is whole. */
+    /** The frame at that position, or null if no intact frame starts there. */
     private static @Nullable ByteBuffer frameAt(AppendFile file, long position) throws IOException {
         ByteBuffer start = ByteBuffer.allocate(JournalFrame.ALIGNMENT);
         file.read(start, position);
@@ -156,7 +154,7 @@ public final class JournalReplay {
         return bytes == null ? List.of() : JournalFrame.entriesOf(bytes);
     }
 
-    /** By the log, the last frame that says so. */
+    /** The sequence of each log's last discard entry. */
     private static Map<String, Long> forgottenAt(Iterable<Found> frames) throws IOException {
         var forgottenAt = new HashMap<String, Long>();
         for (Found frame : frames) {

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** The thread that settles a journal's full files, so that commits seldom wait for that. */
+/**
+ * The thread that syncs the segments in a journal's full files, so that commits rarely wait for it.
+ */
 public final class JournalSettler implements AutoCloseable {
 
     private final Journal journal;
@@ -16,8 +18,8 @@ public final class JournalSettler implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * @param name of the directory, for the name of the thread
-     * @param onFailure told when the disk fails, on this thread
+     * @param name the directory's name, used in the thread name
+     * @param onFailure called on this thread if the disk fails
      */
     public JournalSettler(String name, Journal journal, Consumer<IOException> onFailure) {
         this.journal = journal;
@@ -28,7 +30,7 @@ public final class JournalSettler implements AutoCloseable {
         OwnProcess.needs(thread, () -> isClosed);
     }
 
-    /** To be called after each commit. */
+    /** Call after each commit. */
     public void afterCommit() {
         if (journal.isToBeSettled()) {
             work.release();
@@ -43,7 +45,7 @@ public final class JournalSettler implements AutoCloseable {
                 try {
                     journal.settle();
                 } catch (DiskFullException e) {
-                    // No descriptor was left. The next commit retries.
+                    // No file descriptor was available. The next commit retries.
                 } catch (IOException e) {
                     onFailure.accept(e);
                 }

@@ -4,13 +4,12 @@ import io.taffrail.broker.storage.segment.Segment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a log that has to become durable, when that is all that has to: no file is new, none
- * was sealed, and everything before it is durable.
- *
+ * The unsynced end of a log, if nothing else needs a sync: no file is new, no segment was sealed,
+ * and all earlier data is durable.
  * @param log the name of the log's directory
- * @param position where in the segment the tail begins, in bytes
+ * @param position the tail's byte position in the segment
  * @param bytes its length; whole batches
- * @param copy those bytes, or null if they have to be read from the segment
+ * @param copy those bytes, or null if they must be read from the segment
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record LogTail(

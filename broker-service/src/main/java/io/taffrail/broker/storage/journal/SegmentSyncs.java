@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
- * Syncs many segments in parallel. One after the other, a thousand syncs on a slow disk take longer
+ * Syncs many segments in parallel. Done sequentially, a thousand syncs on a slow disk take longer
  * than the journal takes to fill.
  */
 final class SegmentSyncs {

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must reach the disk for a log to be durable up to an offset. Made and completed on the log's
- * loop; {@link #run} may run anywhere in between, while the log goes on growing, or {@link
- * Journal#commit} do instead.
+ * The writes that make a log durable up to an offset. Created and completed on the log's loop. In
+ * between, while the log keeps growing, either {@link #run} executes on any thread or {@link
+ * Journal#commit} takes its place.
  */
 public final class SyncTask {
 
@@ -26,7 +26,7 @@ public final class SyncTask {
     private final @Nullable LeaderEpochs epochs;
     private final long upToOffset;
 
-    /** Read by the thread that commits; the log's loop takes it away when it cuts the log. */
+    /** Read by the committing thread; cleared by the log's loop when it truncates the log. */
     private volatile @Nullable LogTail tail;
 
     private boolean lacksSpace;
@@ -54,19 +54,19 @@ public final class SyncTask {
         return log;
     }
 
-    /** What alone has to become durable, or null when it is more, or unknown. */
+    /** The tail if it is all that needs a sync; otherwise, or if unknown, null. */
     @Nullable LogTail tail() {
         return tail;
     }
 
-    /** The log is about to be cut: what the tail said may not hold any more. */
+    /** Invalidates the tail, because the log is about to be truncated. */
     public void dropTail() {
         tail = null;
     }
 
     /**
-     * Syncs. A failure is final: what the disk then holds is unknown, and trying again could
-     * succeed without having written anything.
+     * Syncs the files. A failure is permanent: the disk's contents are then unknown, and a retry
+     * could succeed without writing anything.
      */
     public void run() throws IOException {
         if (lacksSpace) {
@@ -84,7 +84,7 @@ public final class SyncTask {
         }
     }
 
-    /** Where the log ended when the task was made. */
+    /** The log end offset when the task was created. */
     public long upToOffset() {
         return upToOffset;
     }

@@ -12,7 +12,7 @@ import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.broker.storage.volume.FreeSpace;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.GapBatch;
@@ -25,12 +25,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts batches at the end of a log: judges each, gives it offsets and epoch in place, and writes
- * all that fit into the segment with one gathering write. Nothing is counted (offsets, indexes,
- * epochs) before the write has come back, and a write that fails on a full disk is taken back
- * whole.
+ * Appends batches to a log: validates each, assigns its offsets and epoch in place, and writes all
+ * that fit into the segment with one gathering write. Offsets, indexes and epochs are updated only
+ * after the write returns, and a write that fails on a full disk is rolled back entirely.
  *
- * <p>Lives on the loop that owns the log.
+ * <p>Confined to the loop that owns the log.
  */
 final class Appender {
 
@@ -44,7 +43,7 @@ final class Appender {
     private final boolean isInternal;
     private final BatchHeader header = new BatchHeader();
 
-    // The batches of the write that is being gathered.
+    // The batches of the pending write.
     private ByteBuffer[] buffers = new ByteBuffer[16];
     private final ArrayList<PendingBatch> pending = new ArrayList<>();
     private long pendingBytes;
@@ -75,9 +74,8 @@ final class Appender {
 
     /**
      * Appends as the leader.
-     *
-     * @return one result for each request, in their order
-     * @throws IOException when the disk has failed, and what is on it is unknown
+     * @return one result per request, in order
+     * @throws IOException if the disk has failed and its contents are unknown
      */
     AppendResult[] append(List<AppendRequest> requests, int leaderEpoch, long nowMs)
             throws IOException {
@@ -121,7 +119,7 @@ final class Appender {
         return results;
     }
 
-    /** These requests found no space before they were validated. */
+    /** Records requests that were rejected for lack of space before they were validated. */
     void onRejected(List<AppendRequest> requests) {
         for (AppendRequest request : requests) {
             ByteBuffer batch = request.batches();
@@ -196,7 +194,7 @@ final class Appender {
                 || isOld(active.firstTimestamp(), batchTimestamp, nowMs - usedSinceMs);
     }
 
-    /** By the records' own time, or by the clock where the first of them carries none. */
+    /** Uses the record timestamps, or the clock if the first record has none. */
     private boolean isOld(long firstTimestamp, long timestamp, long usedForMs) {
         long ageMs = firstTimestamp >= 0 ? timestamp - firstTimestamp : usedForMs;
         return ageMs > state.config.rollMs(jitterSeed);
@@ -216,7 +214,7 @@ final class Appender {
                 nowMs);
     }
 
-    /** The header is on the batch, whose offset and epoch are final. */
+    /** The header must wrap the batch, whose offset and epoch are final. */
     private void add(
             int request,
             ByteBuffer batch,
@@ -246,7 +244,7 @@ final class Appender {
                     header.isControl() ? TransactionMarker.in(batch, header.position()) : null;
             AbortedTransaction aborted = state.producers.update(header, marker, nowMs);
             if (aborted != null) {
-                // A write that is taken back takes it back, too.
+                // Undone if the write is rolled back.
                 state.active().abortedOrNew(false).append(aborted);
                 state.hasAborted = true;
                 pendingAborts++;
@@ -255,9 +253,8 @@ final class Appender {
     }
 
     /**
-     * Writes what was gathered, and settles its requests.
-     *
-     * @return false when the disk was full and all of it was taken back
+     * Writes the pending batches and sets their results.
+     * @return false if the disk was full and the write was rolled back
      */
     private boolean flush(AppendResult[] results) throws IOException {
         if (pending.isEmpty()) {
@@ -301,7 +298,7 @@ final class Appender {
         }
     }
 
-    /** What came twice in this turn is not there either. */
+    /** Also fails the duplicates of batches that were rolled back. */
     private void takeBackDuplicates(AppendResult[] results, DiskFullException e) {
         for (int i = 0; i < results.length; i++) {
             boolean isGone =
@@ -336,11 +333,11 @@ final class Appender {
     AppendResult full(DiskFullException e) {
         if (e.isOfDescriptors()) {
             return new Refused(
-                    new Rejected(Rejection.KAFKA_STORAGE_ERROR, String.valueOf(e.getMessage())));
+                    new Rejected(ErrorCode.KAFKA_STORAGE_ERROR, String.valueOf(e.getMessage())));
         }
         return new Refused(
                 new Rejected(
-                        Rejection.KAFKA_STORAGE_ERROR,
+                        ErrorCode.KAFKA_STORAGE_ERROR,
                         "the disk of "
                                 + state.directory
                                 + " is full: free some space, or reduce retention; writes resume automatically when space is"
@@ -350,8 +347,8 @@ final class Appender {
     }
 
     /**
-     * Appends batches that a leader has numbered, as they are. A batch that is cut off at the end
-     * of the buffer is left for the next fetch.
+     * Appends a leader's batches unchanged. An incomplete batch at the end of the buffer is left
+     * for the next fetch.
      */
     AppendResult appendAsFollower(ByteBuffer batches, long nowMs) throws IOException {
         var results = new AppendResult[1];
@@ -377,11 +374,11 @@ final class Appender {
                             : batches.slice(position, (int) sizeBytes);
             AppendResult refused = makeRoom(null, batch, header.maxTimestamp(), nowMs, results);
             if (refused == null && results[0] instanceof Refused full) {
-                // What this batch follows was taken back, so it would leave a gap.
+                // The preceding batches were rolled back, so this one would leave a gap.
                 refused = full;
             }
             if (refused != null) {
-                // Those before it have found room.
+                // The preceding batches did get space.
                 flush(results);
                 return refused;
             }
@@ -409,7 +406,7 @@ final class Appender {
     }
 
     /**
-     * Where the first batch begins if this log is empty and starts inside it, as after
+     * The base offset of the first batch if this log is empty and starts inside it, as after
      * DeleteRecords on the leader; otherwise -1.
      */
     long firstOffsetAcrossStart(ByteBuffer batches) {

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link LogCompaction} needs of its log: a plan to begin with, its work put in place, and a
- * note of how far the log is clean. Lives on the loop that owns the log.
+ * The log's side of a {@link LogCompaction}: plans it, swaps in its output, and records the clean
+ * offset. Confined to the loop that owns the log.
  */
 public final class Compactions {
 
@@ -52,11 +52,10 @@ public final class Compactions {
     }
 
     /**
-     * What a compaction would read, when one is due.
-     *
-     * @param upToOffset nothing at or above it may go: the high watermark, or the last stable
-     *     offset
-     * @return null when it is not time yet
+     * The dirty part, if a compaction is due.
+     * @param upToOffset the high watermark or last stable offset; no record at or above it may be
+     * removed
+     * @return null if no compaction is due
      */
     public @Nullable DirtyPart due(long upToOffset, long nowMs) throws IOException {
         List<ClosedSegment> closed = closed();
@@ -74,11 +73,11 @@ public final class Compactions {
         for (Segment segment : state.segments) {
             first = segment.baseOffset() <= dirty.fromOffset() ? segment : first;
         }
-        // As for retention, the time of the file stands in for a missing timestamp.
+        // As in retention, the file's modification time substitutes for a missing timestamp.
         return first.firstTimestamp() >= 0 ? first.firstTimestamp() : first.lastModifiedMs();
     }
 
-    /** The segments that take no more appends and are durable as a whole. */
+    /** The inactive segments that are completely durable. */
     private List<ClosedSegment> closed() throws IOException {
         state.finishChange();
         var closed = new ArrayList<ClosedSegment>();
@@ -101,10 +100,9 @@ public final class Compactions {
     }
 
     /**
-     * Plans the compaction of what {@link #due} gave in the same turn of the loop.
-     *
+     * Plans the compaction of the part that {@link #due} returned in the same loop iteration.
      * @param mayDropTombstones whether every replica is in sync
-     * @param marksExpiry whether the cluster's level allows an {@code ExpiryMark}
+     * @param marksExpiry whether the cluster's feature level allows an {@code ExpiryMark}
      */
     public LogCompaction begin(
             DirtyPart dirty,
@@ -144,9 +142,8 @@ public final class Compactions {
     }
 
     /**
-     * Puts in place what the compaction has ready.
-     *
-     * @return false when the log has changed under it, so that it is to be closed
+     * Swaps in the compaction's finished segment.
+     * @return false if the log has changed in the meantime, so that the compaction must be closed
      */
     public boolean replace(LogCompaction by, long nowMs) throws IOException {
         Ready ready = by.ready();
@@ -164,10 +161,9 @@ public final class Compactions {
     }
 
     /**
-     * Begins to plan a repair that replaces whole segments, and cancels a running compaction.
-     *
-     * @param hasMismatch whether another replica has a batch there that does not fit
-     * @return null where the log is not compacted and the damaged batch can be replaced in place
+     * Starts planning a repair that replaces whole segments, and cancels a running compaction.
+     * @param hasMismatch whether another replica has a different batch at that offset
+     * @return null if the log is not compacted and the damaged batch can be replaced in place
      */
     public @Nullable RewritePlan planRewrite(Inspection damage, boolean hasMismatch)
             throws IOException {
@@ -183,10 +179,10 @@ public final class Compactions {
     }
 
     /**
-     * The segments of a complete plan, newest first: a tombstone that the other replica drops
-     * meanwhile has then lost its value there before that is read.
-     *
-     * @return none while one of them is not closed and durable; the active one is rolled for that
+     * The segments of a complete plan, newest first: if the other replica drops a tombstone in the
+     * meantime, its value is gone there before that segment is read.
+     * @return empty while any of them is not closed and durable; the active segment is rolled for
+     * that purpose
      */
     public List<Inspection> toRewrite(RewritePlan plan) throws IOException {
         List<ClosedSegment> closed = closed();
@@ -198,17 +194,16 @@ public final class Compactions {
         return plan.parts(closed);
     }
 
-    /** Begins to write that segment anew; null when it is gone. */
+    /** Starts rewriting that segment; null if it no longer exists. */
     public @Nullable SegmentRewrite rewrite(Inspection part) throws IOException {
         state.finishChange();
         return SegmentRewrite.begin(state, replacement, part);
     }
 
     /**
-     * Puts the segments in place, the damaged one last: after a crash in between, readers and
-     * compaction meet the damage and the repair begins again.
-     *
-     * @return false, with nothing replaced, when the log has changed meanwhile
+     * Swaps in the segments, the damaged one last: after a crash in between, readers and compaction
+     * find the damage and the repair restarts.
+     * @return false, with nothing replaced, if the log has changed in the meantime
      */
     public boolean place(RewritePlan plan, Collection<SegmentRewrite> complete, long nowMs)
             throws IOException {
@@ -223,7 +218,7 @@ public final class Compactions {
         publish.run();
         journal.lowerCleanOffset(cleanOffset);
         journal.forgetLog();
-        // The new segments have no index of aborted transactions, and records that stay may need
+        // The new segments have no index of aborted transactions, and retained records may need
         // one.
         state.abortedCheck = new AbortedCheck(state.endOffset);
         var ordered = new ArrayList<>(complete);
@@ -244,7 +239,7 @@ public final class Compactions {
         boolean replace() throws IOException;
     }
 
-    /** A log whose segments are replaced in part is out of service; the next start finishes it. */
+    /** A partially completed replacement takes the log offline; the next start finishes it. */
     private boolean orFail(Replacing work) throws IOException {
         try {
             return work.replace();
@@ -256,7 +251,7 @@ public final class Compactions {
         }
     }
 
-    /** Notes how far the log is clean by a compaction that has ended. */
+    /** Records the clean offset of a completed compaction. */
     public void end(LogCompaction ended, long nowMs) {
         if (!ended.isCancelled()) {
             state.compacted =

@@ -1,24 +1,23 @@
 package io.taffrail.broker.storage.log;
 
 /**
- * How far a segment has been read for damage.
- *
- * @param position everything before this byte of the segment is as it was written
- * @param offset what the batch there is expected to begin at
+ * The progress of scanning a segment for damage.
+ * @param position everything before this byte of the segment is intact
+ * @param offset the expected base offset of the batch at that position
  */
 public record Inspection(long segmentBaseOffset, long position, long offset, Finding finding) {
 
-    /** What there is at the position. */
+    /** What was found at the position. */
     public enum Finding {
-        /** More that has not been looked at. */
+        /** Data that has not been checked yet. */
         MORE,
-        /** A batch that is not as it was written. */
+        /** A corrupt batch. */
         DAMAGE,
-        /** The end of the segment, or of its being in the log. */
+        /** The end of the segment, or the segment is no longer in the log. */
         END
     }
 
-    /** The whole segment is still to be read. */
+    /** An inspection that starts at the beginning of the segment. */
     public static Inspection of(long segmentBaseOffset) {
         return new Inspection(segmentBaseOffset, 0, segmentBaseOffset, Finding.MORE);
     }

@@ -6,7 +6,8 @@ import io.taffrail.kernel.disk.DiskFullException;
 import java.io.IOException;
 
 /**
- * Leaves a log's files so that the next start need not read them. On the loop that owns the log.
+ * Closes a log cleanly, so that the next start need not scan it. Call on the loop that owns the
+ * log.
  */
 final class LogClose {
 
@@ -47,8 +48,8 @@ final class LogClose {
     }
 
     /**
-     * After {@link #prepare} has met a full disk. The journal cannot sync the files once they are
-     * closed.
+     * Call after {@link #prepare} has failed on a full disk. The journal cannot sync the files once
+     * they are closed.
      */
     static void syncRecords(LogState state) throws IOException {
         for (Segment segment : state.unsyncedSealed) {

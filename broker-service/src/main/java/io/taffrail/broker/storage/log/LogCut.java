@@ -11,11 +11,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Takes the end off a log, as a follower does whose log has parted from its leader's. Apart from
- * the appends because it is the one thing that makes durable records go away: each step is durable
- * before the next, so that a crash leaves the log before the cut or after it, and no mixture.
+ * Truncates a log, as a follower does when its log has diverged from the leader's. This is separate
+ * from appending because it is the only operation that removes durable records from the end. Each
+ * step is durable before the next, so that a crash leaves the log either before or after the
+ * truncation.
  *
- * <p>Lives on the loop that owns the log.
+ * <p>Confined to the loop that owns the log.
  */
 final class LogCut {
 
@@ -31,11 +32,11 @@ final class LogCut {
         this.retired = retired;
     }
 
-    /** Drops what {@link PartitionLog#truncateTo} says. */
+    /** Implements {@link PartitionLog#truncateTo}. */
     void truncateTo(long offset, long nowMs) throws IOException {
         if (offset >= state.endOffset) {
-            // An epoch in which this log led without a record says nothing, and its leader knows
-            // nothing of it: with it, the logs would never be found to agree.
+            // Drop epochs in which this replica led without writing a record. The leader does not
+            // know them, so the logs would never be found to match.
             state.epochs = state.epochs.truncatedTo(state.endOffset);
             return;
         }
@@ -49,7 +50,7 @@ final class LogCut {
             return;
         }
         sync.beforeCut();
-        // No lower: after a crash, damage beyond the recovery point passes for a torn write.
+        // No lower: after a crash, damage beyond the recovery point is treated as a torn write.
         beforeCut.lowerRecoveryPoint(Math.min(state.syncedOffset, boundary.offset()));
         state.compacted = state.compacted.cutTo(boundary.offset());
         while (state.active() != last) {
@@ -67,7 +68,10 @@ final class LogCut {
         });
     }
 
-    /** The producers cannot be rebuilt across damage in an earlier segment, so that goes too. */
+    /**
+     * Producer state cannot be rebuilt across damage in an earlier segment, so that segment is
+     * removed too.
+     */
     private void dropDamaged(long baseOffset, long offset, long nowMs) throws IOException {
         if (baseOffset > state.logStartOffset && baseOffset < offset) {
             truncateTo(Math.min(baseOffset, state.endOffset - 1), nowMs);
@@ -85,8 +89,7 @@ final class LogCut {
     }
 
     /**
-     * @param isDamage whether the segment is damaged or ends there, before the offset that was
-     *     wanted
+     * @param isDamage whether the segment is damaged or ends there, before the requested offset
      */
     private record Boundary(long position, long offset, boolean isDamage) {}
 
@@ -104,7 +107,7 @@ final class LogCut {
         return new Boundary(position, end, end < offset);
     }
 
-    /** Whether a truncation would meet damage first, and drop the records from there on. */
+    /** Whether a truncation would reach damage first, and drop the records from there on. */
     boolean isDamagedBefore(long offset) throws IOException {
         return offset < state.endOffset && boundaryBefore(segmentBefore(offset), offset).isDamage();
     }

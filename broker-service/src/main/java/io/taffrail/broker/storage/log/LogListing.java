@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a log's directory lists, before a byte of a batch is read: its segments and epochs, and the
- * leftovers of work that a crash cut short, which it removes.
+ * Loads a log's segments and epochs from its directory without reading any batch, and removes the
+ * leftovers of operations that a crash interrupted.
  */
 final class LogListing {
 
@@ -26,7 +26,7 @@ final class LogListing {
         this.state = state;
     }
 
-    /** At least one segment: a log without any begins at the offset. */
+    /** Loads the segments. A log without any gets an empty one at the offset. */
     void loadSegments(long logStartOffset) throws IOException {
         SegmentReplacement.finish(state.disk, state.directory);
         List<String> names = state.disk.list(state.directory);
@@ -82,7 +82,10 @@ final class LogListing {
         return Collections.binarySearch(names, String.valueOf(fileName)) >= 0;
     }
 
-    /** False when the checkpoint is missing or unreadable and the batches have to tell. */
+    /**
+     * Returns false if the checkpoint is missing or unreadable, so that the epochs must be rebuilt
+     * from the batches.
+     */
     boolean loadEpochs() throws IOException {
         Path path = state.directory.resolve(LogFiles.LEADER_EPOCHS);
         if (!state.disk.exists(path)) {

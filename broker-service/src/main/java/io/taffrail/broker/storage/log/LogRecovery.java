@@ -21,21 +21,20 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a log's files into a state that can be appended to. After a clean close it trusts them;
- * otherwise it trusts what lies before the recovery point, because that was synced, and reads what
- * lies after it: batches are kept up to the first that is not whole, and the rest is cut. Damage
- * before the recovery point is never cut, since acknowledged records may follow it.
+ * Brings a log's files into a state that can be appended to. After a clean shutdown the files are
+ * trusted. Otherwise the data before the recovery point is trusted, because it was synced, and the
+ * rest is scanned and truncated at the first invalid batch. Damage before the recovery point is
+ * never truncated, because acknowledged records may follow it.
  */
 public final class LogRecovery {
 
     /**
-     * What is known about a log before it is opened.
-     *
+     * The state of a log that is known before it is opened.
      * @param recoveryPoint every record before it was synced
-     * @param logStartOffset no record before it is shown
-     * @param compacted what earlier runs have compacted
-     * @param isClean the node closed the log itself, so that nothing needs to be checked
-     * @param beforeCut told the offset before the log is cut back to it
+     * @param logStartOffset no record before it is visible
+     * @param compacted the compaction progress of earlier runs
+     * @param isClean whether the log was closed cleanly, so that nothing needs to be checked
+     * @param beforeCut notified of the offset before the log is truncated to it
      */
     public record Start(
             Volume disk,
@@ -57,7 +56,7 @@ public final class LogRecovery {
     private long bytesCut;
     private long cutAtOffset = -1;
 
-    /** Where the first segment begins whose index of aborted transactions is to be rebuilt. */
+    /** The base offset of the first segment whose index of aborted transactions must be rebuilt. */
     private long checkedFromOffset = Long.MAX_VALUE;
 
     private int indexesRebuilt;
@@ -97,7 +96,7 @@ public final class LogRecovery {
                 state.epochs.size() > 0
                         && state.logStartOffset > state.epochs.startOffset()
                         && !isExplained;
-        // The epochs may have been written after the log's start moved, and the start itself not.
+        // The epoch checkpoint may have a newer log start offset than the start offset checkpoint.
         state.logStartOffset = Math.max(state.logStartOffset, state.epochs.startOffset());
         state.compacted = start.compacted();
         if (start.isClean()) {
@@ -110,19 +109,19 @@ public final class LogRecovery {
         state.syncedStartOffset = state.logStartOffset;
         state.compacted = state.compacted.cutTo(state.endOffset);
         if (!epochsKnown || !state.epochs.covers(state.logStartOffset, state.endOffset)) {
-            // Deleting records can come undone by a crash when its epochs do not.
+            // A crash can undo a record deletion but keep the removal of its epochs.
             rebuildEpochs();
         }
         state.epochs = state.epochs.truncatedTo(state.endOffset).startingAt(state.logStartOffset);
-        // A snapshot beyond the recovery point may be of a log that was cut since.
-        // Where the log begins, though, nothing else tells of the producers of what was deleted.
+        // A snapshot beyond the recovery point may predate a truncation. The snapshot at the first
+        // segment is kept, because it is the only source for the producers of deleted records.
         long firstOffset = first.baseOffset();
         state.deleteSnapshotsOutside(
                 firstOffset,
                 start.isClean() ? state.endOffset : Math.max(firstOffset, start.recoveryPoint()));
         var producers = new ProducerRecovery(state);
         long replayedFrom = producers.rebuild(checkedFromOffset);
-        // Where a snapshot was missing, closing the log writes one.
+        // If a snapshot was missing, closing the log writes one.
         state.isTouched |= replayedFrom < state.endOffset;
         long trustedFrom = producers.hasMetDamage() ? state.endOffset : checkedFromOffset;
         state.abortedCheck = new AbortedCheck(Math.min(trustedFrom, state.endOffset));
@@ -186,18 +185,21 @@ public final class LogRecovery {
             state.unsyncedSealed.add(segment);
             indexesRebuilt++;
         }
-        // What has removed one index may have removed the others.
+        // Whatever removed one index may have removed the others.
         boolean wasRemoved = !hadTimeIndex && segment.timeIndex().entryCount() > 0;
         if (wasRemoved || !IndexCheck.isAbortedWellFormed(segment, endOffset)) {
             checkedFromOffset = Math.min(checkedFromOffset, segment.baseOffset());
             indexesRebuilt += wasRemoved ? 0 : 1;
         }
-        // Retention needs it for every segment, and runs on the loop.
+        // Load it now: retention needs it for every segment, and runs on the loop.
         var unused = segment.maxTimestamp();
         segment.closeIdleIndexes();
     }
 
-    /** A log shorter than this may have no entry, since a batch can be as long as allowed. */
+    /**
+     * A segment shorter than this may have no index entry, because a batch can have the maximum
+     * size.
+     */
     private long indexedFromBytes() {
         return (long) start.config().indexIntervalBytes() + 2L * start.config().maxMessageBytes();
     }
@@ -226,7 +228,7 @@ public final class LogRecovery {
                         "the next segment begins at a later offset");
             }
             if (isHole || cutAtOffset >= 0) {
-                // The tail of this segment never reached the disk, though what followed it did.
+                // The tail of this segment never reached the disk, although later segments did.
                 cutAtOffset = end;
                 deleteAfter(i);
             }
@@ -249,7 +251,7 @@ public final class LogRecovery {
         return segment.readableEndOffset() < nextBase;
     }
 
-    /** Checks a segment from the recovery point on; gives the offset at which it ends. */
+    /** Checks a segment from the recovery point on, and returns its end offset. */
     private long checkTail(Segment segment, long nextBase) throws IOException {
         if (segment.isBlank()) {
             return segment.baseOffset();
@@ -274,11 +276,11 @@ public final class LogRecovery {
     }
 
     /**
-     * Walks a segment from a batch on, writing the indexes again from there.
-     *
-     * @param nextBase where the next segment begins. What lies beyond it in this one was taken back
-     *     when the disk was full, before the log rolled, and only the crash has brought it back
-     * @return the offset at which the segment ends
+     * Scans a segment from a batch on, and rebuilds the indexes from there.
+     * @param nextBase the base offset of the next segment. Data beyond it in this segment was
+     * rolled back on a full disk before the log rolled, and has reappeared only because of the
+     * crash
+     * @return the segment's end offset
      */
     private long rescan(Segment segment, long position, long offset, long nextBase, boolean mayCut)
             throws IOException {
@@ -295,7 +297,8 @@ public final class LogRecovery {
                 segment.file().truncate(scanner.position());
                 return end;
             }
-            // A damaged batch that was durable is no torn write: its first reader has it repaired.
+            // A damaged batch that was durable is not a torn write; the first read triggers its
+            // repair.
             boolean mayBeTorn = mayCut && header.nextOffset() > start.recoveryPoint();
             fault = mayBeTorn ? findFault(segment, scanner) : null;
             if (fault == null) {
@@ -317,7 +320,7 @@ public final class LogRecovery {
             fault = scanner.fault();
         }
         if (!mayCut && scanner.isCutOff() && segment != state.active()) {
-            // Its first reader has it repaired. The later segments may exist nowhere else.
+            // The first read triggers its repair. The later segments may exist nowhere else.
             segment.keepPartialBatch(sizeBytes);
         } else if (fault != null) {
             if (!mayCut || end < start.recoveryPoint()) {
@@ -343,7 +346,7 @@ public final class LogRecovery {
         segment.file().truncate(segment.sizeBytes());
     }
 
-    /** What follows a cut cannot be reached any more. */
+    /** Deletes the segments after a truncation point, which are no longer reachable. */
     private void deleteAfter(int slot) throws IOException {
         while (state.segments.size() > slot + 1) {
             Segment segment = state.segments.remove(slot + 1);
@@ -355,7 +358,7 @@ public final class LogRecovery {
         }
     }
 
-    /** What was just recovered may still be in the page cache only, as after a kill. */
+    /** The recovered data may exist only in the page cache, for example after a kill. */
     private void makeDurable() throws IOException {
         boolean isDurable =
                 state.syncedOffset == state.endOffset

@@ -22,8 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log is made of, shared by the classes that append to it, sync it, trim it and cut it. All
- * of them run on the loop that owns the log; {@link PartitionLog} alone publishes views of it.
+ * The mutable state of a log, shared by the classes that append, sync, apply retention and
+ * truncate. All of them run on the loop that owns the log; only {@link PartitionLog} publishes
+ * views of it.
  */
 final class LogState {
 
@@ -39,36 +40,38 @@ final class LogState {
     long endOffset;
     long syncedOffset;
 
-    /** Where the log starts after a power loss. */
+    /** The log start offset that survives a power loss. */
     long syncedStartOffset;
 
     Compacted compacted = Compacted.NEVER;
 
     /**
-     * Rises when the log is truncated, repaired or closed, or its compaction settings change. A
-     * compaction or repair that began in an earlier generation is cancelled. Any thread reads it.
+     * Incremented when the log is truncated, repaired or closed, or its compaction settings change.
+     * This cancels any compaction or repair from an earlier generation. Read by any thread.
      */
     final AtomicInteger generation = new AtomicInteger();
 
     /** Set at the end of recovery; until then every index is trusted. */
     AbortedCheck abortedCheck = new AbortedCheck(0);
 
-    /** Written to or cut since it was opened; otherwise it is on the disk as it is here. */
+    /**
+     * Whether the log has been modified since it was opened; if not, the files match this state.
+     */
     boolean isTouched;
 
-    /** Names were added, renamed or removed since the directory was last synced. */
+    /** Whether files were added, renamed or removed since the directory was last synced. */
     boolean isDirectoryDirty;
 
     /** The epochs that the checkpoint file holds; compared by identity. */
     LeaderEpochs syncedEpochs;
 
-    /** Whether a segment has aborted transactions, or has had some. */
+    /** Whether any segment has or had aborted transactions. */
     boolean hasAborted;
 
     /** Sealed since the last sync, so that their tails and indexes are not durable yet. */
     final ArrayList<Segment> unsyncedSealed = new ArrayList<>();
 
-    /** The file operations that remain of a truncation or a segment swap. They can be repeated. */
+    /** The remaining file operations of a truncation or segment swap. They are idempotent. */
     interface Remainder {
         void run() throws IOException;
     }
@@ -89,7 +92,7 @@ final class LogState {
         this.syncedEpochs = epochs;
     }
 
-    /** Other compaction settings cancel a running compaction. */
+    /** A change of the compaction settings cancels a running compaction. */
     void configure(LogConfig next) {
         if (next.isCompacted() != config.isCompacted()
                 || !next.compaction().equals(config.compaction())) {
@@ -115,14 +118,14 @@ final class LogState {
 
     /**
      * Seals the active segment and starts the next one at the end offset.
-     *
-     * @throws DiskFullException with the log as it was
+     * @throws DiskFullException with the log unchanged
      */
     void roll() throws IOException {
         Segment sealed = active();
         sealed.seal();
         writeSnapshot();
-        // Last, so that a full disk leaves no empty segment behind which appends would overtake.
+        // Create it last, so that a full disk cannot leave an empty segment that later appends
+        // would overtake.
         var next = new Segment(disk, directory, endOffset, 0, false, false);
         next.create();
         unsyncedSealed.add(sealed);
@@ -156,7 +159,10 @@ final class LogState {
         return remainder != null;
     }
 
-    /** Keeps the producers as of the end offset. On a full disk recovery will read more instead. */
+    /**
+     * Snapshots the producer state at the end offset. On a full disk it is skipped, and recovery
+     * reads more.
+     */
     void writeSnapshot() throws IOException {
         Path path = LogFiles.path(directory, endOffset, LogFiles.SNAPSHOT);
         try {
@@ -166,13 +172,13 @@ final class LogState {
         }
     }
 
-    /** Removes the snapshots that are of no more use: all but those of the segments' starts. */
+    /** Deletes the producer snapshots outside the offset range. */
     void deleteSnapshotsOutside(long fromOffset, long toOffset) throws IOException {
         for (String name : disk.list(directory)) {
             long offset = LogFiles.offsetOf(name, LogFiles.SNAPSHOT);
             if (offset >= 0 && (offset < fromOffset || offset > toOffset)) {
                 disk.delete(directory.resolve(name));
-                // Before the log grows past that offset again, the old name must be gone for good.
+                // The deletion must be durable before the log grows past that offset again.
                 isDirectoryDirty = true;
             }
         }

@@ -9,28 +9,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps account of which part of a log is durable. Lives on the loop that owns the log. */
+/** Tracks which part of a log is durable. Confined to the loop that owns the log. */
 final class LogSync {
 
     private final LogState state;
     private final String name;
     private @Nullable SyncTask running;
 
-    /** Whether the last sync met a full disk. */
+    /** Whether the last sync failed on a full disk. */
     boolean lacksSpace;
 
-    /** The segments whose files that task uses. */
+    /** The segments whose files the running task uses. */
     private final List<Segment> pinned = new ArrayList<>();
 
-    /** The lowest offset that the log was cut to while the task ran. */
+    /** The lowest offset to which the log was truncated while the task ran. */
     private long cutAtOffset = Long.MAX_VALUE;
 
-    /** The segment that appends go to, as of the last sync, and how far that made it durable. */
+    /** The active segment at the last sync, and its durable size. */
     private @Nullable Segment durableSegment;
 
     private long durableBytes;
 
-    // The same, for when the running task is complete.
+    // The values that apply once the running task completes.
     private @Nullable Segment comingSegment;
     private long comingBytes;
     private LeaderEpochs comingEpochs = LeaderEpochs.EMPTY;
@@ -42,9 +42,9 @@ final class LogSync {
     }
 
     /**
-     * Whether something would be lost in a crash. Not so a new log that nothing was written to, nor
-     * an epoch without a record, which recovery forgets in any case: with thousands of partitions a
-     * change of leaders would otherwise be as many syncs.
+     * Whether a crash would lose anything. A new log without writes does not count, nor does an
+     * epoch without records, which recovery drops anyway. Otherwise a leader change of thousands of
+     * partitions would cost as many syncs.
      */
     boolean isDirty() {
         boolean hasNewNames = state.isDirectoryDirty && (state.isTouched || state.endOffset > 0);
@@ -84,7 +84,7 @@ final class LogSync {
         return running != null;
     }
 
-    /** Null when all is durable, or when a task is under way. */
+    /** Starts a sync; null if everything is durable or a task is already running. */
     @Nullable SyncTask begin() {
         if (running != null || !isDirty()) {
             return null;
@@ -134,7 +134,10 @@ final class LogSync {
                 : null;
     }
 
-    /** The task met a full disk: nothing counts as durable until a later one has succeeded. */
+    /**
+     * Called when the task failed on a full disk. Nothing counts as durable until a later task
+     * succeeds.
+     */
     void abandon(SyncTask task) {
         Invariant.check(
                 task == running,
@@ -179,7 +182,7 @@ final class LogSync {
         return pinned.contains(segment);
     }
 
-    /** The log is about to be cut: nothing of it may get into the journal any more before that. */
+    /** Call before a truncation, so that no more of the log's data enters the journal. */
     void beforeCut() {
         state.tailCopy.clear();
         durableSegment = null;
@@ -188,7 +191,10 @@ final class LogSync {
         }
     }
 
-    /** The log was cut: what a running task syncs beyond the offset is not in it any more. */
+    /**
+     * Call after a truncation: data that a running task syncs beyond the offset is no longer in the
+     * log.
+     */
     void cutAt(long offset) {
         cutAtOffset = Math.min(cutAtOffset, offset);
         state.syncedOffset = Math.min(state.syncedOffset, offset);

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work that time brings to a log: it deletes what {@link Retention} no longer keeps, and
- * forgets producers that are gone. It rolls an idle segment only for {@code max.compaction.lag.ms}.
+ * Time-based cleanup of a log: deletes the segments that {@link Retention} selects, and expires
+ * idle producers. It rolls an idle segment only for {@code max.compaction.lag.ms}.
  *
- * <p>Lives on the loop that owns the log.
+ * <p>Confined to the loop that owns the log.
  */
 final class LogTrim {
 
@@ -34,7 +34,7 @@ final class LogTrim {
         this.retired = retired;
     }
 
-    /** Forgets producers that are gone, and removes files whose time is over. */
+    /** Expires idle producers, and deletes retired files whose delay has elapsed. */
     void tidy(long producerExpirationMs, long nowMs) {
         state.producers.expire(nowMs, producerExpirationMs);
         retired.deleteDue(nowMs);
@@ -101,7 +101,7 @@ final class LogTrim {
             state.roll();
             return true;
         } catch (DiskFullException e) {
-            // Retention may be what makes room, so it goes on with the segments there are.
+            // Retention may be what frees space, so continue with the existing segments.
             return false;
         }
     }

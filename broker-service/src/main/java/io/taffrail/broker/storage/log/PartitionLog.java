@@ -12,7 +12,7 @@ import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.broker.storage.validation.BatchValidator;
 import io.taffrail.kernel.disk.DiskFullException;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -21,11 +21,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one partition on one disk. One loop owns it and calls everything here but {@link
- * #view}; after each change a new {@link LogView} is there for readers.
+ * The log of one partition on one disk. One loop owns it and calls all methods except {@link
+ * #view}. Each change publishes a new {@link LogView} for readers.
  *
- * <p>When the disk fails the log refuses everything from then on and tells the directory; a full
- * disk only refuses appends for as long as it is full.
+ * <p>After a disk failure, the log rejects all operations and notifies its directory. A full disk
+ * only causes appends to be rejected until there is space.
  */
 public final class PartitionLog {
 
@@ -66,11 +66,10 @@ public final class PartitionLog {
     }
 
     /**
-     * Opens the log in a directory, which is created when it is missing.
-     *
-     * @param start what the checkpoints say about the log
+     * Opens the log in a directory, creating the directory if necessary.
+     * @param start the log's checkpointed state
      * @param validator shared by the logs of the loop
-     * @throws DamagedLogException when records are damaged that were once durable
+     * @throws DamagedLogException if previously durable records are damaged
      */
     public static PartitionLog open(
             LogRecovery.Start start, BatchValidator validator, StorageFailure onFailure)
@@ -85,14 +84,14 @@ public final class PartitionLog {
         }
     }
 
-    /** The newest view; safe on any thread. */
+    /** The latest view. Thread-safe. */
     public LogView view() {
         return view;
     }
 
     /**
-     * The end of what counts as durable: what is synced, or everything when acknowledgements do not
-     * wait for a sync.
+     * The offset up to which the log counts as durable: the synced offset, or the end offset if
+     * acknowledgements do not wait for a sync.
      */
     public long durableOffset() {
         return state.config.isSyncedBeforeAck() ? view.syncedOffset() : view.endOffset();
@@ -107,12 +106,12 @@ public final class PartitionLog {
         return state.directory;
     }
 
-    /** What opening the log found. */
+    /** The result of recovery when the log was opened. */
     public RecoveryReport recoveryReport() {
         return recoveryReport;
     }
 
-    /** Why the log is out of service, or null. */
+    /** Why the log is offline, or null. */
     public @Nullable IOException failure() {
         return failure;
     }
@@ -131,9 +130,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Appends as the leader of that epoch, all that fits into one segment with one write.
-     *
-     * @return one result for each request, in their order
+     * Appends as the leader of that epoch, with one write per segment.
+     * @return one result per request, in order
      */
     public AppendResult[] appendAll(List<AppendRequest> requests, int leaderEpoch, long nowMs) {
         if (failure == null) {
@@ -154,7 +152,10 @@ public final class PartitionLog {
         return all(requests, offline());
     }
 
-    /** These were rejected before the log was open. Only their batch headers are read. */
+    /**
+     * Records requests that were rejected before the log was open. Only their batch headers are
+     * read.
+     */
     public void onRejected(List<AppendRequest> requests) {
         appender.onRejected(requests);
     }
@@ -165,7 +166,7 @@ public final class PartitionLog {
         return results;
     }
 
-    /** Appends batches as a leader numbered them. A cut-off last batch is ignored. */
+    /** Appends batches with the leader's offsets. An incomplete last batch is ignored. */
     public AppendResult appendAsFollower(ByteBuffer batches, long nowMs) {
         if (failure == null) {
             try {
@@ -189,26 +190,26 @@ public final class PartitionLog {
         return offline();
     }
 
-    /** A leader's epoch begins where the log ends, whether or not a record comes of it. */
+    /** Starts a leader epoch at the log end offset, whether or not a record is written in it. */
     public void beginEpoch(int leaderEpoch) {
         state.epochs = state.epochs.with(leaderEpoch, state.endOffset);
         publish();
     }
 
-    /** Whether something is not durable yet. */
+    /** Whether any data is not durable yet. */
     public boolean isDirty() {
         return failure == null && !isStopped && !state.disk.isClosed() && sync.isDirty();
     }
 
-    /** Whether a sync task of this log is under way, so that its files must stay open. */
+    /** Whether a sync of this log is in progress, so that its files must stay open. */
     public boolean isSyncing() {
         return sync.isRunning();
     }
 
     /**
-     * What to sync now, or null when all is durable, a sync is running, or the log has failed or is
-     * closed. Run the task on any thread, then call {@link #completeSync} or {@link #failSync}
-     * here.
+     * The next sync task, or null if everything is durable, a sync is running, or the log has
+     * failed or is closed. Run the task on any thread, then call {@link #completeSync} or {@link
+     * #failSync} on the loop.
      */
     public @Nullable SyncTask beginSync() {
         if (!isDirty()) {
@@ -226,10 +227,10 @@ public final class PartitionLog {
         publish();
     }
 
-    /** The task ended in a {@link DiskFullException}: a later {@link #beginSync} tries again. */
+    /** Call if the task threw a {@link DiskFullException}; a later {@link #beginSync} retries. */
     public void abandonSync(SyncTask task) {
         sync.abandon(task);
-        // Even the reserve is used up, so only this can make room for the new start.
+        // Even the reserve is used up, so only this can free space to store the new start offset.
         attempt(() -> trim.dropExpired(state.logStartOffset));
         publish();
     }
@@ -238,13 +239,13 @@ public final class PartitionLog {
         return sync.lacksSpace && failure == null;
     }
 
-    /** The task ended in a failure of the disk: nothing holds the files any more. */
+    /** Call if the task failed with a disk error. Releases the task's files. */
     public void failSync(SyncTask task, IOException cause) {
         sync.abandon(task);
         fail(cause);
     }
 
-    /** Takes the log out of service for good; its directory hears of it once. */
+    /** Takes the log offline permanently, and notifies its directory once. */
     public void fail(IOException cause) {
         if (failure == null) {
             failure = cause;
@@ -255,7 +256,7 @@ public final class PartitionLog {
     private AppendResult offline() {
         return new Refused(
                 new Rejected(
-                        Rejection.KAFKA_STORAGE_ERROR,
+                        ErrorCode.KAFKA_STORAGE_ERROR,
                         "the disk of %s has failed (%s): replace it and restart the broker"
                                 .formatted(
                                         state.directory,
@@ -267,21 +268,21 @@ public final class PartitionLog {
     }
 
     /**
-     * Drops every record from the offset on, and with it a batch that holds it. The log then ends
-     * where that batch began.
+     * Removes all records from the offset on, including the whole batch that contains it. The log
+     * then ends where that batch started.
      */
     public void truncateTo(long offset, long nowMs) throws IOException {
         change(() -> cut.truncateTo(offset, nowMs));
     }
 
-    /** Whether {@link #truncateTo} would meet damage first, and drop the records from there on. */
+    /** Whether {@link #truncateTo} would reach damage first, and drop the records from there on. */
     public boolean isDamagedBefore(long offset) throws IOException {
         return cut.isDamagedBefore(offset);
     }
 
     /**
-     * Everything before the offset is replicated: the ends of transactions among it count for
-     * readers of committed records from now on.
+     * Reports the high watermark. Transactions whose markers are below it become complete for
+     * read_committed consumers.
      */
     public void replicatedUpTo(long highWatermark) {
         if (state.producers.transactions().replicatedUpTo(highWatermark)) {
@@ -295,7 +296,10 @@ public final class PartitionLog {
         change(() -> cut.truncateFullyAndStartAt(offset, nowMs));
     }
 
-    /** Hides the records before the offset; whole segments of them go with the next retention. */
+    /**
+     * Advances the log start offset. Whole segments before it are deleted by the next retention
+     * run.
+     */
     public void deleteRecordsBefore(long offset) {
         if (state.startAt(offset)) {
             publish();
@@ -303,8 +307,7 @@ public final class PartitionLog {
     }
 
     /**
-     * All the work that time brings: deletes what retention no longer keeps, and {@link #tidy}.
-     *
+     * Runs all time-based maintenance: retention and {@link #tidy}.
      * @param highWatermark nothing at or above it is deleted
      * @param producerExpirationMs {@code producer.id.expiration.ms}
      */
@@ -339,45 +342,41 @@ public final class PartitionLog {
     }
 
     /**
-     * Reads on in a segment to see whether it is as it was written.
-     *
-     * @param bytes about how many to read now
-     * @param upToOffset where to end: what is not replicated may yet be cut
+     * Continues to scan a segment for damage.
+     * @param bytes approximately how many bytes to read in this call
+     * @param upToOffset where to stop, because unreplicated records may still be truncated
      */
     public Inspection inspect(Inspection at, int bytes, long upToOffset) throws IOException {
         return repair.inspect(at, bytes, upToOffset);
     }
 
     /**
-     * Writes another replica's batch over a damaged one.
-     *
-     * @param batches what that replica has from {@link Inspection#offset} on
-     * @return where to inspect on, or null when the replica's batch does not fit
+     * Overwrites a damaged batch with another replica's copy.
+     * @param batches that replica's batches from {@link Inspection#offset} on
+     * @return where to continue the scan, or null if the replica's batch does not match
      */
     public @Nullable Inspection repair(Inspection at, ByteBuffer batches) throws IOException {
         return repair.repair(at, batches);
     }
 
-    /** What compacting this log needs of it. */
+    /** The compactor's interface to this log. */
     public Compactions compactions() {
         return compactions;
     }
 
-    /** Makes durable what was repaired in the segment. */
+    /** Syncs the repaired segment. */
     public void finishMending(Inspection at) throws IOException {
         guarded(() -> repair.finish(at));
     }
 
-    /** The producers that the log knows. */
+    /** The producers in the log's producer state. */
     public List<ActiveProducer> activeProducers() {
         return state.producers.describe();
     }
 
     /**
-     * Makes everything durable, leaves what the next start needs to open without reading, and
-     * closes the files. No sync may be under way. A log that was opened clean and not touched is
-     * left as it is.
-     *
+     * Syncs the log, writes what the next start needs to skip recovery, and closes the files. No
+     * sync may be in progress. A log that was opened clean and not modified is left as it is.
      * @throws DiskFullException with the files closed; the log then needs recovery
      */
     public void close() throws IOException {
@@ -398,9 +397,7 @@ public final class PartitionLog {
         closeFiles();
     }
 
-    /**
-     * Begins no more syncs and cancels background work, so that another thread can delete the log.
-     */
+    /** Stops new syncs and cancels background work, so that another thread can delete the log. */
     public void stop() {
         isStopped = true;
         state.generation.incrementAndGet();
@@ -416,7 +413,7 @@ public final class PartitionLog {
         void run() throws IOException;
     }
 
-    /** A full disk heals by itself; anything else does not. */
+    /** A full disk is transient; any other I/O error takes the log offline. */
     private void guarded(DiskWork work) throws IOException {
         if (failure != null) {
             throw new IOException("the log in " + state.directory + " failed earlier", failure);
@@ -441,7 +438,7 @@ public final class PartitionLog {
         }
     }
 
-    /** Readers also see a change whose files have to wait for space. */
+    /** Publishes the change even if its file operations must wait for space. */
     private void change(DiskWork work) throws IOException {
         try {
             guarded(() -> {

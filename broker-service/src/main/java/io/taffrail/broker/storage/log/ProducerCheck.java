@@ -12,7 +12,7 @@ import io.taffrail.broker.storage.validation.AppendResult.Awaited;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.broker.storage.validation.DelayedProducers;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
@@ -23,15 +23,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a batch comes in the turn of its producer: after the sequence that the log knows, in a
- * transaction that its coordinator knows, and once. Lives on the loop that owns the log.
+ * Checks a batch against its producer's state: it must have the next sequence number, belong to a
+ * transaction that the coordinator has confirmed, and not be a duplicate. Confined to the loop that
+ * owns the log.
  */
 final class ProducerCheck {
 
     private static final Refused UNCONFIRMED =
             new Refused(
                     new Rejected(
-                            Rejection.INVALID_TXN_STATE,
+                            ErrorCode.INVALID_TXN_STATE,
                             "the coordinator has not confirmed that the partition is part of the producer's transaction"),
                     List.of(),
                     Awaited.COORDINATOR);
@@ -39,20 +40,23 @@ final class ProducerCheck {
     private static final Refused NO_MEMORY =
             new Refused(
                     new Rejected(
-                            Rejection.KAFKA_STORAGE_ERROR,
+                            ErrorCode.KAFKA_STORAGE_ERROR,
                             "the broker has no memory for the state of another producer (pool producer_state): retry, reuse producers instead of creating new ones, or increase TAFFRAIL_HEAP"));
 
     private static final Refused DELAYED =
             new Refused(
                     new Rejected(
-                            Rejection.KAFKA_STORAGE_ERROR,
+                            ErrorCode.KAFKA_STORAGE_ERROR,
                             "an earlier batch of the producer was rejected for lack of disk space or memory: retry that batch first"));
 
     private final LogState state;
     private final DelayedProducers delayed;
     private final BatchHeader header = new BatchHeader();
 
-    /** Of this turn: what else they send comes after the batch that is to be confirmed. */
+    /**
+     * Producers with an unconfirmed batch in the current write; their later batches must wait
+     * behind it.
+     */
     private final Set<Long> unconfirmedProducers = new HashSet<>();
 
     ProducerCheck(LogState state, DelayedProducers delayed) {
@@ -60,7 +64,7 @@ final class ProducerCheck {
         this.state = state;
     }
 
-    /** Other appends come, in a write of their own. */
+    /** Resets the state for the next write. */
     void beginTurn() {
         if (!unconfirmedProducers.isEmpty()) {
             unconfirmedProducers.clear();
@@ -68,8 +72,8 @@ final class ProducerCheck {
     }
 
     /**
-     * @param nextOffset behind all that came before, written or not
-     * @return a result when the request is settled without a write, else null
+     * @param nextOffset the offset after all preceding batches, written or pending
+     * @return the result if the request is decided without a write, otherwise null
      */
     @Nullable AppendResult check(AppendRequest request, long nextOffset) throws IOException {
         ByteBuffer batch = request.batches();
@@ -108,7 +112,10 @@ final class ProducerCheck {
         };
     }
 
-    /** A batch found no space. If it is a producer's first, later ones must not overtake it. */
+    /**
+     * Records a batch that was rejected for lack of space. If it is a producer's first, later ones
+     * must not overtake it.
+     */
     void onRejected(ByteBuffer batch, int position) {
         header.wrap(batch, position);
         if (header.hasProducerId()
@@ -153,7 +160,7 @@ final class ProducerCheck {
         return misses
                 ? new Refused(
                         new Rejected(
-                                Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                                ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                                 "sequence "
                                         + header.baseSequence()
                                         + " cannot be the first of producer "
@@ -175,14 +182,14 @@ final class ProducerCheck {
         if (marker == null) {
             return new Refused(
                     new Rejected(
-                            Rejection.INVALID_RECORD,
+                            ErrorCode.INVALID_RECORD,
                             "the control batch is not a transaction marker"));
         }
         boolean isOfNextEpoch = request.origin() == AppendOrigin.NEXT_EPOCH_MARKER;
         MarkerVerdict verdict = state.producers.checkMarker(header, marker, isOfNextEpoch);
         return switch (verdict) {
             case NEEDED -> null;
-            // Where it is, the log does not remember: it is replicated when all of this is.
+            // The marker's offset is unknown, but it is replicated once all preceding records are.
             case DONE ->
                     new Appended(
                             Appended.FORGOTTEN,
@@ -193,7 +200,7 @@ final class ProducerCheck {
             case OF_OLD_EPOCH ->
                     new Refused(
                             new Rejected(
-                                    Rejection.INVALID_PRODUCER_EPOCH,
+                                    ErrorCode.INVALID_PRODUCER_EPOCH,
                                     "a marker with epoch "
                                             + header.producerEpoch()
                                             + " cannot complete a transaction of producer "
@@ -202,7 +209,7 @@ final class ProducerCheck {
             case OF_OLD_COORDINATOR ->
                     new Refused(
                             new Rejected(
-                                    Rejection.TRANSACTION_COORDINATOR_FENCED,
+                                    ErrorCode.TRANSACTION_COORDINATOR_FENCED,
                                     "coordinator epoch "
                                             + marker.coordinatorEpoch()
                                             + " is older than that of the last marker of producer "

@@ -19,9 +19,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out again which producers a log knows, after a start or a cut: from the newest snapshot
- * that is whole, and the batches that follow it. After a crash these tell also which transactions
- * were aborted.
+ * Rebuilds a log's producer state after a start or a truncation, from the newest intact snapshot
+ * and the batches after it. After a crash, these also determine which transactions were aborted.
  */
 final class ProducerRecovery {
 
@@ -42,9 +41,8 @@ final class ProducerRecovery {
     }
 
     /**
-     * The same, and computes again which transactions the segments from that offset on have
-     * aborted: their indexes may lack some.
-     *
+     * Rebuilds the state, and recomputes the aborted transactions of the segments from that offset
+     * on, whose indexes may be incomplete.
      * @return the offset from which batches were read
      */
     long rebuild(long unsureFromOffset) throws IOException {
@@ -92,7 +90,7 @@ final class ProducerRecovery {
         return snapshots;
     }
 
-    /** Takes the first of the snapshots that is intact; false if none is. */
+    /** Loads the first intact snapshot; false if there is none. */
     private boolean restore(Iterable<Long> snapshots) throws IOException {
         state.producers.clear();
         for (long offset : snapshots) {
@@ -108,8 +106,8 @@ final class ProducerRecovery {
     }
 
     /**
-     * A snapshot is from before compactions, which may have removed a transaction, and behind the
-     * snapshot its marker. Where a record of it is left, its marker is, too.
+     * Ends the snapshot's open transactions that compaction has since removed, together with their
+     * markers after the snapshot. If any record of a transaction remains, so does its marker.
      */
     private void endWhatWasCompacted(long snapshotOffset) throws IOException {
         if (!state.mayBeCompacted()) {
@@ -151,7 +149,7 @@ final class ProducerRecovery {
             }
         }
         if (next < to) {
-            // The rest is damaged, and a repair may bring back records of these transactions.
+            // The rest is damaged, and a repair may restore records of these transactions.
             open.values().removeIf(entry -> entry.txnFirstOffset() < to);
         }
     }
@@ -187,7 +185,7 @@ final class ProducerRecovery {
 
     private void replay(Segment segment, long endOffset, boolean isUnsure) throws IOException {
         long from = replayedUpTo;
-        // No batch of the file was appended later.
+        // An upper limit for the append time of every batch in the file.
         long appendMs = segment.lastModifiedMs();
         BatchScanner scanner = segment.scanFrom(from, segment.sizeBytes());
         BatchHeader header = scanner.header();
@@ -197,7 +195,7 @@ final class ProducerRecovery {
                 continue;
             }
             if (!header.isControl() && header.baseOffset() < state.compacted.endedBeforeOffset()) {
-                // Only what has ended is compacted, and its marker need not be there any more.
+                // Only completed transactions are compacted, and the marker may have been removed.
                 state.producers.updateEnded(header, appendMs);
             } else {
                 AbortedTransaction aborted =
@@ -207,7 +205,7 @@ final class ProducerRecovery {
                 }
             }
             state.producers.commit();
-            // How far the log is replicated is for others to tell, and bounds what is shown.
+            // The high watermark is reported separately, and limits what is visible.
             state.producers.transactions().forgetEnds();
         }
         scanner.throwIfFaulty();

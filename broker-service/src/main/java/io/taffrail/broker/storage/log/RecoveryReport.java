@@ -3,15 +3,14 @@ package io.taffrail.broker.storage.log;
 import java.nio.file.Path;
 
 /**
- * What opening a log found, for the line that a start prints.
- *
+ * The result of recovering a log, for the startup message.
  * @param bytesChecked log bytes whose checksums were verified
- * @param bytesCut bytes removed from the end because they were torn or never finished
- * @param cutAtOffset where the log ends because of that, or -1
- * @param indexesRebuilt index files that were missing or wrong
- * @param missingOffsets records that a checkpoint called durable and that are not there; anything
- *     but 0 means that the disk lost what it had promised to keep
- * @param lacksStart whether the log starts later than its leader epochs say
+ * @param bytesCut bytes truncated from the end because they were torn or incomplete
+ * @param cutAtOffset the offset of that truncation, or -1
+ * @param indexesRebuilt index files that were missing or invalid
+ * @param missingOffsets records that are durable according to a checkpoint but are missing; a
+ * nonzero value means that the disk lost synced data
+ * @param lacksStart whether the log starts later than its leader epochs indicate
  */
 public record RecoveryReport(
         Path directory,
@@ -24,12 +23,12 @@ public record RecoveryReport(
         long missingOffsets,
         boolean lacksStart) {
 
-    /** Whether there is nothing worth a line in the log. */
+    /** Whether there is nothing worth logging. */
     public boolean isUneventful() {
         return bytesCut == 0 && indexesRebuilt == 0 && missingOffsets == 0;
     }
 
-    /** One sentence for people. */
+    /** A human-readable summary. */
     public String describe() {
         var text =
                 new StringBuilder(directory.toString())

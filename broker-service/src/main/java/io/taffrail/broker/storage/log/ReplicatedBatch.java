@@ -1,12 +1,12 @@
 package io.taffrail.broker.storage.log;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.GapBatch;
 import org.jspecify.annotations.Nullable;
 
-/** The checks of a batch that a follower has fetched. */
+/** Validates a batch that a follower has fetched. */
 final class ReplicatedBatch {
 
     private ReplicatedBatch() {}
@@ -17,7 +17,7 @@ final class ReplicatedBatch {
                 || header.lastOffsetDelta() < 0
                 || !header.isCrcValid()) {
             return new Rejected(
-                    Rejection.CORRUPT_MESSAGE,
+                    ErrorCode.CORRUPT_MESSAGE,
                     "the batch from the leader at offset "
                             + nextOffset
                             + " was corrupted in transit or on the leader's disk");
@@ -26,7 +26,7 @@ final class ReplicatedBatch {
         boolean isGapBeyond = GapBatch.isGap(header) && header.lastOffset() >= nextOffset;
         if (header.baseOffset() < nextOffset && !isGapBeyond) {
             return new Rejected(
-                    Rejection.OFFSET_OUT_OF_RANGE,
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
                     "the leader sent offset "
                             + header.baseOffset()
                             + ", but the next local offset is "

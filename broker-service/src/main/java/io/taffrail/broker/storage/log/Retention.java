@@ -4,19 +4,18 @@ import io.taffrail.broker.storage.LogConfig;
 import java.util.List;
 
 /**
- * Which of the oldest segments may go. A pure decision: the caller removes the files.
+ * Selects the oldest segments for deletion. A pure function: the caller removes the files.
  *
- * <p>Only whole segments go, oldest first, never one that holds records at or above the high
- * watermark. The active one goes last and only when all others do: it is rolled before.
+ * <p>Only whole segments are deleted, oldest first, and never one with records at or above the high
+ * watermark. The active segment is deleted only with all others, and is rolled first.
  */
 public final class Retention {
 
     private Retention() {}
 
     /**
-     * @param endOffset the next segment's base, or the log's end for the active one
-     * @param newestMs the newest timestamp or, where no record has one, when the file was last
-     *     written
+     * @param endOffset the next segment's base offset, or the log end offset for the active segment
+     * @param newestMs the largest timestamp or, if no record has one, the file's modification time
      */
     public record SegmentAge(long endOffset, long sizeBytes, long newestMs) {}
 

@@ -11,17 +11,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which segments of a compacted log must come from another replica to repair one of them. Replicas
- * compact independently, and a mix of their segments can have a value without its tombstone:
+ * Determines which segments of a compacted log must be copied from another replica to repair one of
+ * them. Replicas compact independently, so a mix of their segments can contain a value without its
+ * tombstone: <ul> <li>The other replica may have a value whose tombstone has been removed locally.
+ * The range therefore ends with the last local segment that has lost records. <li>It may have
+ * dropped a tombstone whose value still exists locally. The range therefore begins at the start of
+ * the log, unless the whole range is compacted locally. </ul>
  *
- * <ul>
- *   <li>The other replica may have a value whose tombstone is gone here. So the range ends with the
- *       last segment that has lost records here.
- *   <li>It may have dropped a tombstone whose value is still here. So the range begins at the start
- *       of the log, unless all of it is compacted here.
- * </ul>
- *
- * <p>Lives on the loop that owns the log.
+ * <p>Confined to the loop that owns the log.
  */
 public final class RewritePlan {
 
@@ -29,7 +26,7 @@ public final class RewritePlan {
     private final Inspection damage;
     private final BooleanSupplier isCancelled;
 
-    /** The search goes through them from the newest. */
+    /** Searched from newest to oldest. */
     private final List<Segment> segments;
 
     private @Nullable BatchScanner scanner;
@@ -51,8 +48,7 @@ public final class RewritePlan {
 
     /**
      * Searches for the end of the range.
-     *
-     * @param batchesMax how many headers to read now
+     * @param batchesMax the number of headers to read in this call
      * @return whether the plan is complete
      */
     public boolean search(int batchesMax) throws IOException {
@@ -88,7 +84,7 @@ public final class RewritePlan {
         return segments.getLast();
     }
 
-    /** Newest first; none unless all of them are closed. */
+    /** The segments to rewrite, newest first; empty unless all of them are closed. */
     List<Inspection> parts(List<ClosedSegment> closed) {
         int count = state.segments.indexOf(last()) + 1;
         if (count == 0 || count > closed.size()) {
@@ -108,7 +104,7 @@ public final class RewritePlan {
         return parts;
     }
 
-    /** Where the range begins, once {@link #parts} has decided it. */
+    /** The start of the range, once {@link #parts} has determined it. */
     long fromOffset() {
         return fromOffset;
     }

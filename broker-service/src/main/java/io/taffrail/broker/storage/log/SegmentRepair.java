@@ -10,13 +10,13 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds damaged batches in a segment and writes them again where they lie. What is replicated is
- * the same, byte for byte, on every replica until it is compacted, so another one's batch fits
- * exactly; nothing else of the log is touched, and a crash in between leaves damage that is found
- * again. Replicas compact independently, so a batch that either side may have compacted is taken
- * only if it is shown to be the same.
+ * Finds damaged batches in a segment and overwrites them in place. Committed data is byte-identical
+ * on all replicas until it is compacted, so another replica's batch fits exactly. Nothing else in
+ * the log is modified, and a crash during the repair leaves damage that is found again. Replicas
+ * compact independently, so a batch that either side may have compacted is used only if it is
+ * proven to be the same.
  *
- * <p>Lives on the loop that owns the log.
+ * <p>Confined to the loop that owns the log.
  */
 final class SegmentRepair {
 
@@ -27,7 +27,7 @@ final class SegmentRepair {
         this.state = state;
     }
 
-    /** Reads on, about that many bytes, and not from that offset on. */
+    /** Continues the scan for about that many bytes, and stops before that offset. */
     Inspection inspect(Inspection at, int bytes, long upToOffset) throws IOException {
         Segment segment = find(at);
         if (segment == null) {
@@ -77,12 +77,11 @@ final class SegmentRepair {
     }
 
     /**
-     * Puts another replica's batch where the damage is. It must be of the same leader epoch: a
-     * replica that has still to cut off what only an earlier leader had could have another record
-     * there.
-     *
-     * @param batches what the replica has from the damaged offset on
-     * @return where to inspect on, or null when what it has does not fit
+     * Overwrites the damage with another replica's batch. The batch must have the same leader
+     * epoch: a replica that has not yet truncated an earlier leader's records could have a
+     * different record there.
+     * @param batches the replica's batches from the damaged offset on
+     * @return where to continue the scan, or null if the replica's batch does not match
      */
     @Nullable Inspection repair(Inspection at, ByteBuffer batches) throws IOException {
         Segment segment = find(at);
@@ -127,7 +126,7 @@ final class SegmentRepair {
         return new BatchHeader().wrap(bytes, 0);
     }
 
-    /** Whether the log goes on there with that offset. */
+    /** Whether the log continues at that position with that offset. */
     private boolean isFollowed(Segment segment, long position, long offset) throws IOException {
         return offset
                 == (position < segment.sizeBytes()
@@ -135,7 +134,7 @@ final class SegmentRepair {
                         : endOffsetOf(segment));
     }
 
-    /** Makes the repaired batches durable at once: no client waits for that. */
+    /** Syncs the repaired batches immediately, because no client request would trigger it. */
     void finish(Inspection at) throws IOException {
         Segment segment = find(at);
         if (segment != null) {

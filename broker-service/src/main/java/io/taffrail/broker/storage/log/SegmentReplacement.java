@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Puts a segment that was written anew in the place of those that it was made from.
+ * Replaces segments with the segment that was rewritten from them.
  *
- * <p>Crash story: the new one is on the disk as a whole before this begins. One rename gives its
- * log file a name that says which offsets it covers, and from then on it counts: a start that finds
- * such a name removes the old files and finishes the work. Each of these steps is durable before
- * the next.
+ * <p>Crash safety: the new segment is completely on disk beforehand. One rename gives its log file
+ * a name with the offset range that it covers, and this is the commit point: a start that finds
+ * such a name removes the old files and finishes the replacement. Each step is durable before the
+ * next.
  *
- * <p>Lives on the loop that owns the log.
+ * <p>Confined to the loop that owns the log.
  */
 final class SegmentReplacement {
 
@@ -33,9 +33,9 @@ final class SegmentReplacement {
     }
 
     /**
-     * @param old that follow each other in the log
-     * @param endOffset where the last of them ends
-     * @return false when the old ones are not all in the log any more
+     * @param old consecutive segments of the log
+     * @param endOffset the end offset of the last of them
+     * @return false if any of the old segments is no longer in the log
      */
     boolean replace(List<Segment> old, long endOffset, NewSegment with, long nowMs)
             throws IOException {
@@ -81,7 +81,7 @@ final class SegmentReplacement {
         state.isDirectoryDirty = true;
     }
 
-    /** Finishes what a crash has interrupted, before the segments are listed. */
+    /** Completes a replacement that a crash interrupted. Call before listing the segments. */
     static void finish(Disk disk, Path directory) throws IOException {
         for (String name : disk.list(directory)) {
             if (name.endsWith(LogFiles.COVERING)) {

@@ -14,11 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repairs a segment that is truncated or compacted, so that another replica's batch does not fit
- * where the damaged one lies: the segment is rewritten, with its own batches up to the damage and
- * another replica's from there on.
+ * Repairs a truncated or compacted segment, in which another replica's batch does not fit in place.
+ * The segment is rewritten with its own batches up to the damage and the other replica's from there
+ * on.
  *
- * <p>Lives on the loop that owns the log.
+ * <p>Confined to the loop that owns the log.
  */
 public final class SegmentRewrite {
 
@@ -67,7 +67,7 @@ public final class SegmentRewrite {
 
     /**
      * @param at where the damage was found
-     * @return null when the segment is gone
+     * @return null if the segment no longer exists
      */
     static @Nullable SegmentRewrite begin(
             LogState state, SegmentReplacement replacement, Inspection at) throws IOException {
@@ -82,10 +82,9 @@ public final class SegmentRewrite {
     }
 
     /**
-     * Copies on what lies before the damage.
-     *
-     * @param bytes about how many to copy now
-     * @return false when all of it is copied
+     * Continues copying the local batches before the damage.
+     * @param bytes approximately how many bytes to copy in this call
+     * @return false when all have been copied
      */
     public boolean copyOwn(int bytes) throws IOException {
         long copied = 0;
@@ -98,7 +97,7 @@ public final class SegmentRewrite {
         return nextOffset < wholeUpToOffset;
     }
 
-    /** From where on another replica's batches are wanted. */
+    /** The next offset to fetch from the other replica. */
     public long nextOffset() {
         return Math.max(nextOffset, state.logStartOffset);
     }
@@ -108,9 +107,8 @@ public final class SegmentRewrite {
     }
 
     /**
-     * Takes what another replica shows from {@link #nextOffset} on.
-     *
-     * @return whether any of it was of use
+     * Adds another replica's batches from {@link #nextOffset} on.
+     * @return whether any of them was used
      */
     public boolean add(ByteBuffer batches) throws IOException {
         long before = nextOffset;
@@ -162,7 +160,7 @@ public final class SegmentRewrite {
         return true;
     }
 
-    /** The other replica has nothing up to there. */
+    /** Writes gap batches for offsets at which the other replica has no records. */
     private void leaveGap(long upToOffset) throws IOException {
         while (nextOffset < upToOffset) {
             int epoch = state.epochs.epochOf(nextOffset());
@@ -174,7 +172,7 @@ public final class SegmentRewrite {
         }
     }
 
-    /** Makes it durable, when it is complete. */
+    /** Syncs the completed segment. */
     public void finish() throws IOException {
         target.finish();
     }
@@ -188,12 +186,12 @@ public final class SegmentRewrite {
         return state.segments.contains(damaged);
     }
 
-    /** Puts the new segment in the place of the damaged one. */
+    /** Replaces the damaged segment with the new one. */
     boolean place(long nowMs) throws IOException {
         return replacement.replace(List.of(damaged), endOffset, target, nowMs);
     }
 
-    /** Removes what was written. */
+    /** Deletes the written files. */
     public void drop() throws IOException {
         target.drop();
     }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes that were last appended to a segment, if they are few. Reading them back for the
- * journal would cost a system call for each log. Lives on the loop that owns the log.
+ * A copy of the bytes last appended to a segment, if they are few. Reading them back for the
+ * journal would cost one system call per log. Confined to the loop that owns the log.
  */
 final class TailCopy {
     /** Small, because every log can have two copies and their memory is not reserved. */
@@ -19,7 +19,7 @@ final class TailCopy {
     private long position;
     private byte[] bytes = NOTHING;
 
-    /** These buffers are about to be written at the end of the segment. */
+    /** Call before these buffers are appended to the segment. */
     void add(Segment to, ByteBuffer[] buffers, int count, long addedBytes) {
         if (to != segment || position + bytes.length != to.sizeBytes()) {
             bytes = NOTHING;

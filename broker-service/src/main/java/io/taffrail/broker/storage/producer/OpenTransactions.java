@@ -5,15 +5,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Where the transactions of a log begin that readers of committed records still wait for: the open
- * ones, and those whose end is not replicated yet. A new leader may lack such an end, and what was
- * shown must not become open again. Owned by the log's loop.
+ * The first offsets of the transactions that block read_committed consumers: open transactions, and
+ * those whose marker is not replicated yet. A new leader may lack such a marker, and a transaction
+ * that was exposed must not become open again. Owned by the log's loop.
  */
 public final class OpenTransactions {
 
     static final long NONE = -1;
 
-    /** When each was begun, by the offset of its first record. */
+    /** The start time of each open transaction, by first offset. */
     private final TreeMap<Long, Long> openSinceMs = new TreeMap<>();
 
     private final ArrayDeque<Ended> ended = new ArrayDeque<>();
@@ -29,21 +29,20 @@ public final class OpenTransactions {
         openSinceMs.remove(firstOffset);
     }
 
-    /** One has ended, and counts until its marker is replicated. */
+    /** Tracks an ended transaction until its marker is replicated. */
     void awaitReplication(long firstOffset, long markerOffset) {
         ended.addLast(new Ended(firstOffset, markerOffset));
         endedFirstOffsets.add(firstOffset);
     }
 
-    /** The last marker was not written after all. */
+    /** Undoes the last marker after its write was rolled back. */
     void takeBackLastEnd() {
         endedFirstOffsets.remove(ended.removeLast().firstOffset());
     }
 
     /**
-     * Everything before the offset is replicated.
-     *
-     * @return whether an end was among it
+     * Reports that everything before the offset is replicated.
+     * @return whether that included a marker
      */
     public boolean replicatedUpTo(long highWatermark) {
         boolean hasEnd = false;
@@ -54,7 +53,7 @@ public final class OpenTransactions {
         return hasEnd;
     }
 
-    /** Takes all ends for replicated. */
+    /** Treats all markers as replicated. */
     public void forgetEnds() {
         ended.clear();
         endedFirstOffsets.clear();
@@ -65,7 +64,7 @@ public final class OpenTransactions {
         forgetEnds();
     }
 
-    /** Where the oldest begins that readers wait for, or -1. */
+    /** The first offset of the oldest transaction that blocks consumers, or -1. */
     public long firstOffset() {
         long open = firstOpenOffset();
         if (endedFirstOffsets.isEmpty()) {
@@ -75,12 +74,12 @@ public final class OpenTransactions {
         return open == NONE ? unreplicated : Math.min(open, unreplicated);
     }
 
-    /** Where the oldest begins that has not ended, or -1. */
+    /** The first offset of the oldest open transaction, or -1. */
     long firstOpenOffset() {
         return openSinceMs.isEmpty() ? NONE : openSinceMs.firstKey();
     }
 
-    /** When that one was begun, or -1. */
+    /** The start time of the oldest open transaction, or -1. */
     public long openSinceMs() {
         return openSinceMs.isEmpty() ? NONE : openSinceMs.firstEntry().getValue();
     }

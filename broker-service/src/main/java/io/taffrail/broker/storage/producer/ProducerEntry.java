@@ -3,18 +3,17 @@ package io.taffrail.broker.storage.producer;
 import io.taffrail.protocol.records.Sequence;
 
 /**
- * What a log remembers of one producer: its epoch and its last five batches, so that a retry of any
- * of them gets the offset that it got then, and how far back it has everything, so that a retry of
- * an older one is told that it is there. Immutable, so that an append which fails on the disk is
- * undone by putting the old entry back.
- *
- * @param batchCount how many of the arrays' slots are used; the newest batch is the last of them
- * @param lastAppendMs when the last batch was appended, by this broker's clock and not by the
- *     records' own time: a retry follows its first attempt however old the records are
- * @param txnFirstOffset where the open transaction begins, or -1
- * @param coordinatorEpoch of the last marker that ended a transaction, or -1
- * @param unbroken how many records of this epoch, up to the newest, were appended without a
- *     sequence between them missing, as far as is known; {@link #UNBROKEN_MAX} stands for more
+ * A log's state for one producer. It holds the epoch and the last five batches, so that a retry of
+ * any of them gets its original offset, and the length of the contiguous sequence range, so that a
+ * retry of an older batch is recognized as a duplicate. Immutable, so that a failed append is
+ * undone by restoring the old entry.
+ * @param batchCount the number of used array slots; the newest batch is last
+ * @param lastAppendMs when the last batch was appended, by this broker's clock and not by record
+ * timestamps: a retry closely follows its first attempt, however old the records are
+ * @param txnFirstOffset the first offset of the open transaction, or -1
+ * @param coordinatorEpoch the coordinator epoch of the last marker, or -1
+ * @param unbroken the number of records in this epoch, up to the newest, that are known to have
+ * contiguous sequences; capped at {@link #UNBROKEN_MAX}
  */
 public record ProducerEntry(
         long producerId,
@@ -32,7 +31,7 @@ public record ProducerEntry(
     static final int NO_COORDINATOR = -1;
     public static final int BATCHES_MAX = 5;
 
-    /** Sequences come round after twice as many. */
+    /** Half of the range after which sequences wrap around. */
     static final int UNBROKEN_MAX = 1 << 30;
 
     static ProducerEntry empty(long producerId, short epoch, long appendMs) {
@@ -65,7 +64,7 @@ public record ProducerEntry(
         return batchCount == 0 ? -1 : lastOffsets[batchCount - 1];
     }
 
-    /** The slot of exactly this batch, or -1 when it is not among the remembered ones. */
+    /** The slot of exactly this batch, or -1 if it is not among the retained batches. */
     int slotOf(int firstSequence, int lastSequence) {
         for (int slot = 0; slot < batchCount; slot++) {
             if (firstSequences[slot] == firstSequence && lastSequences[slot] == lastSequence) {
@@ -76,9 +75,9 @@ public record ProducerEntry(
     }
 
     /**
-     * Whether exactly these records were appended before the batches that are remembered. A client
-     * whose requests were held at a deposed leader sends newer ones to the next leader meanwhile,
-     * any number of them, and then the held ones again.
+     * Whether these records were appended before the retained batches. A client whose requests were
+     * stuck at a deposed leader can send any number of newer batches to the new leader, and then
+     * retry the stuck ones.
      */
     boolean hasLongHad(int firstSequence, int lastSequence) {
         if (batchCount == 0) {
@@ -90,7 +89,7 @@ public record ProducerEntry(
         return behind > remembered && reaches <= unbroken;
     }
 
-    /** An epoch that a marker has begun starts with 0, whatever was refused meanwhile. */
+    /** An epoch started by a marker begins at sequence 0, regardless of rejected batches. */
     boolean isNext(int firstSequence) {
         return firstSequence == (batchCount == 0 ? 0 : Sequence.plus(lastSequence(), 1));
     }
@@ -100,7 +99,7 @@ public record ProducerEntry(
         return txnFirstOffset >= 0 && batchEpoch == epoch;
     }
 
-    /** With one batch more; the oldest is forgotten when there are more than five. */
+    /** Adds a batch, and drops the oldest if there are more than five. */
     ProducerEntry with(
             short batchEpoch,
             int firstSequence,
@@ -140,12 +139,14 @@ public record ProducerEntry(
                 (int) Math.min(UNBROKEN_MAX, (isUnbroken ? (long) unbroken : 0) + records));
     }
 
-    /** The same without an open transaction. */
+    /** A copy without an open transaction. */
     public ProducerEntry ended() {
         return withMarker(epoch, coordinatorEpoch, lastAppendMs);
     }
 
-    /** After the marker that ends its transaction; a newer epoch starts its sequences again. */
+    /**
+     * The state after the marker that ends the transaction. A newer epoch restarts the sequences.
+     */
     ProducerEntry withMarker(short markerEpoch, int markerCoordinatorEpoch, long appendMs) {
         if (markerEpoch != epoch) {
             return empty(producerId, markerEpoch, appendMs, markerCoordinatorEpoch);

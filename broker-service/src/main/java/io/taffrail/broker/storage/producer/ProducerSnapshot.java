@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The producer states as of an offset, in a file that is named after it. With it a start reads only
+ * The producer state at an offset, in a file named after that offset. With it, recovery reads only
  * the log after that offset.
  *
  * <pre>
- * 0  version              int16   2 where a producer has had a marker, else 1
+ * 0  version              int16   2 if any producer has had a marker, else 1
  * 2  crc                  uint32  CRC-32C of everything after this field
  * 6  producer count       int32
  *    per producer
@@ -25,8 +25,8 @@ import java.util.zip.CRC32C;
  *       per batch: first sequence int32, last sequence int32, first offset int64, last offset int64
  * </pre>
  *
- * Crash story: it is not synced on its own; a snapshot that is torn or missing fails its checksum,
- * and recovery takes the one before it and reads more of the log.
+ * Crash safety: the file is not synced separately. If a snapshot is missing or fails its checksum,
+ * recovery uses the previous one and reads more of the log.
  */
 public final class ProducerSnapshot {
 
@@ -41,7 +41,7 @@ public final class ProducerSnapshot {
 
     public static void write(Disk disk, Path path, ProducerStates states) throws IOException {
         int sizeBytes = BODY_AT + 4;
-        // Builds that know no transactions read version 1 alone.
+        // Versions without transaction support can read only version 1.
         short version = VERSION;
         for (ProducerEntry entry : states.entries()) {
             sizeBytes += PRODUCER_BYTES + BATCH_BYTES * entry.batchCount();
@@ -76,9 +76,8 @@ public final class ProducerSnapshot {
     }
 
     /**
-     * Replaces the states by those of the snapshot.
-     *
-     * @return false, with the states empty, when the file is not a whole snapshot
+     * Replaces the state with that of the snapshot.
+     * @return false, with the state empty, if the file is not an intact snapshot
      */
     public static boolean read(Disk disk, Path path, ProducerStates states) throws IOException {
         states.clear();
@@ -126,7 +125,7 @@ public final class ProducerSnapshot {
                 lastAppendMs,
                 txnFirstOffset,
                 coordinatorEpoch,
-                // What came before is not written down, and so not known.
+                // The length of the contiguous sequence range is not stored, so it is unknown.
                 0);
     }
 

@@ -2,7 +2,7 @@ package io.taffrail.broker.storage.producer;
 
 import io.taffrail.broker.storage.segment.AbortedTransaction;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.TransactionMarker;
@@ -16,15 +16,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producers that a log knows, by which an idempotent producer's record is in the log once
- * whatever is retried. Owned by the log's loop.
+ * The producer state of a log, which ensures that an idempotent producer's records are written once
+ * despite retries. Owned by the log's loop.
  *
- * <p>{@link #check} reads, {@link #update} writes. Until {@link #commit} updates can be taken back,
- * because the batch that caused them may yet fail on the disk.
+ * <p>{@link #check} reads and {@link #update} writes. Updates can be rolled back until {@link
+ * #commit}, because the write of their batch may still fail.
  */
 public final class ProducerStates {
 
-    /** An entry with five batches, and its place in the map. */
+    /** The heap size of an entry with five batches, including its map entry. */
     static final int ENTRY_BYTES = 320;
 
     /**
@@ -32,7 +32,7 @@ public final class ProducerStates {
      */
     static final long SHORTEST_EXPIRATION_MS = 600_000;
 
-    /** A log with fewer producers does not shed any. */
+    /** A log with fewer producers evicts none. */
     private static final int SHED_FROM = 64;
 
     private final SharedPool memory;
@@ -46,20 +46,20 @@ public final class ProducerStates {
      */
     private record Undo(long producerId, @Nullable ProducerEntry before, boolean isEnd) {}
 
-    /** What {@link #check} found. */
+    /** The result of {@link #check}. */
     public sealed interface Verdict {
         /** The batch is the next one of its producer. */
         record InOrder() implements Verdict {}
 
-        /** The batch is in the log already, at these offsets. */
+        /** The batch is already in the log, at these offsets. */
         record Duplicate(long firstOffset, long lastOffset) implements Verdict {}
 
-        /** The batch is in the log already, somewhere before this offset. */
+        /** The batch is already in the log, somewhere before this offset. */
         record LongSince(long beforeOffset) implements Verdict {}
 
         /**
-         * The batch is the next one of its producer, and would be the first of a transaction here:
-         * its coordinator has to know of that before.
+         * The batch is in order and would be the first of a transaction in this partition, which
+         * the coordinator must confirm first.
          */
         record Begins() implements Verdict {}
 
@@ -95,7 +95,7 @@ public final class ProducerStates {
         return entries.get(producerId);
     }
 
-    /** Judges a producer's batch. A producer that is not known may start at any sequence. */
+    /** Checks a producer's batch. An unknown producer may start at any sequence. */
     public Verdict check(BatchHeader batch) {
         ProducerEntry entry = entries.get(batch.producerId());
         if (entry == null) {
@@ -105,7 +105,7 @@ public final class ProducerStates {
         int firstSequence = batch.baseSequence();
         if (epoch < entry.epoch()) {
             return wrong(
-                    Rejection.INVALID_PRODUCER_EPOCH,
+                    ErrorCode.INVALID_PRODUCER_EPOCH,
                     "epoch "
                             + epoch
                             + " of producer "
@@ -118,7 +118,7 @@ public final class ProducerStates {
             return firstSequence == 0
                     ? inOrder(entry, batch)
                     : wrong(
-                            Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                            ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                             "sequence "
                                     + firstSequence
                                     + " of producer "
@@ -137,7 +137,7 @@ public final class ProducerStates {
         return entry.isNext(firstSequence)
                 ? inOrder(entry, batch)
                 : wrong(
-                        Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                        ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                         "out-of-order sequence "
                                 + firstSequence
                                 + " of producer "
@@ -155,7 +155,7 @@ public final class ProducerStates {
         return entry.txnFirstOffset() < 0
                 ? IN_ORDER
                 : wrong(
-                        Rejection.INVALID_TXN_STATE,
+                        ErrorCode.INVALID_TXN_STATE,
                         "producer "
                                 + entry.producerId()
                                 + " has had an open transaction in this partition since offset "
@@ -163,15 +163,14 @@ public final class ProducerStates {
                                 + ", but the batch is not part of it: commit or abort the transaction first");
     }
 
-    private static Verdict wrong(Rejection reason, String message) {
+    private static Verdict wrong(ErrorCode reason, String message) {
         return new Verdict.Wrong(new Rejected(reason, message));
     }
 
     /**
-     * Judges the marker that a transaction's coordinator wants to be written.
-     *
-     * @param isOfNextEpoch whether the marker carries the epoch that the producer goes on with, as
-     *     in the second version of transactions (KIP-890)
+     * Checks a marker from a transaction coordinator.
+     * @param isOfNextEpoch whether the marker carries the producer's next epoch, as in transaction
+     * version 2 (KIP-890)
      */
     public MarkerVerdict checkMarker(
             BatchHeader batch, TransactionMarker marker, boolean isOfNextEpoch) {
@@ -190,19 +189,18 @@ public final class ProducerStates {
         return isOfNextEpoch && epoch <= entry.epoch() ? MarkerVerdict.DONE : MarkerVerdict.NEEDED;
     }
 
-    /** What {@link #checkMarker} found. */
+    /** The result of {@link #checkMarker}. */
     public enum MarkerVerdict {
         NEEDED,
-        /** It is in the log already. */
+        /** The marker is already in the log. */
         DONE,
         OF_OLD_EPOCH,
         OF_OLD_COORDINATOR
     }
 
     /**
-     * Takes a batch into account whose offsets are assigned.
-     *
-     * @param marker what a control batch says; null of other batches
+     * Applies a batch whose offsets have been assigned.
+     * @param marker the marker of a control batch; null for other batches
      * @param appendMs when it was appended, by this broker's clock
      * @return the transaction that it aborts, or null
      */
@@ -210,14 +208,14 @@ public final class ProducerStates {
             BatchHeader batch, @Nullable TransactionMarker marker, long appendMs) {
         ProducerEntry before = entries.get(batch.producerId());
         if (batch.isControl()) {
-            // A marker of a producer that is not known has nothing to end here.
+            // A marker of an unknown producer has no transaction to end here.
             return marker == null || before == null ? null : end(before, batch, marker, appendMs);
         }
         add(before, batch, batch.isTransactional(), appendMs);
         return null;
     }
 
-    /** The same for a batch of which is known that its transaction has ended, if it was in one. */
+    /** Applies a batch whose transaction, if it had one, is known to have ended. */
     public void updateEnded(BatchHeader batch, long appendMs) {
         add(entries.get(batch.producerId()), batch, false, appendMs);
     }
@@ -277,7 +275,7 @@ public final class ProducerStates {
         shedIfFarAboveLimit();
     }
 
-    /** Takes back all updates since the last commit. */
+    /** Undoes all updates since the last commit. */
     public void rollBack() {
         while (!undos.isEmpty()) {
             Undo undo = undos.removeLast();
@@ -322,8 +320,8 @@ public final class ProducerStates {
     }
 
     /**
-     * Forgets producers that have been idle for too long and have no open transaction. When memory
-     * is short, that is as soon as no retry of theirs is to be expected.
+     * Removes producers that have been idle for too long and have no open transaction. When memory
+     * is short, they are removed as soon as no retry can be expected.
      */
     public void expire(long nowMs, long expirationMs) {
         boolean isShort = memory.freeBytes() < memory.bytesMax() / 4;
@@ -332,8 +330,8 @@ public final class ProducerStates {
     }
 
     /**
-     * A follower, or a log that is replayed, cannot reject producers. It forgets the older half,
-     * where the alternative is running out of memory at every start.
+     * A follower, or a log that is being replayed, cannot reject producers. It evicts the older
+     * half instead of running out of memory at every start.
      */
     private void shedIfFarAboveLimit() {
         if (entries.size() >= SHED_FROM && memory.freeBytes() < -memory.bytesMax()) {
@@ -355,12 +353,12 @@ public final class ProducerStates {
         }
     }
 
-    /** The transactions that readers of committed records wait for. */
+    /** The transactions that block read_committed consumers. */
     public OpenTransactions transactions() {
         return transactions;
     }
 
-    /** The producers as values. */
+    /** A snapshot of the producers. */
     public List<ActiveProducer> describe() {
         var described = new ArrayList<ActiveProducer>(entries.size());
         for (ProducerEntry entry : entries.values()) {

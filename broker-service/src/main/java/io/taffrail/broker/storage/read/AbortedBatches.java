@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells for one batch after another whether its transaction was aborted. It looks ahead over some
- * thousand offsets at a time, so that a log with millions of aborted transactions takes no more
- * memory than another. One thread at a time.
+ * Determines, batch by batch, whether a batch's transaction was aborted. It looks ahead by a fixed
+ * number of offsets, so that memory use is limited even with millions of aborted transactions. Used
+ * by one thread at a time.
  */
 public final class AbortedBatches {
 
@@ -23,7 +23,7 @@ public final class AbortedBatches {
     private long toOffset;
 
     /**
-     * @param view in which a transaction that is open counts as not aborted
+     * @param view the log; a transaction that is open in this view counts as not aborted
      */
     public AbortedBatches(LogView view) {
         this.view = view;

@@ -22,22 +22,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the index of aborted transactions with the log, before its entries from an earlier run
- * are first used. The index has no checksum, and a missing or truncated file looks like one of a
- * segment with fewer aborts. Where the two differ, readers get what the log says. Any thread.
+ * Verifies the index of aborted transactions against the log before entries from an earlier run are
+ * first used. The index has no checksum, and a missing or truncated file looks like that of a
+ * segment with fewer aborts. If the two differ, readers get the result from the log. Thread-safe.
  */
 public final class AbortedCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(AbortedCheck.class);
     private static final int READ_BYTES = 256 * 1024;
 
-    /** How many transactions are compared at once behind those that a reader asked for. */
+    /** How many transactions are verified at once beyond those that a reader requested. */
     private static final int AHEAD_MAX = 10_000;
 
     private final VerifiedRange verified;
     private long wrongFromOffset = Long.MAX_VALUE;
 
-    /** A transaction, from the first of its batches that a scan met. */
+    /** A transaction, starting at the first of its batches that a scan encountered. */
     private record Ended(long producerId, long firstOffset, long markerOffset, boolean isAborted) {}
 
     /**
@@ -89,8 +89,7 @@ public final class AbortedCheck {
 
     /**
      * Reads until the transactions with records before {@code toOffset} have ended.
-     *
-     * @return the offset before which every transaction that was met is in the list
+     * @return the offset before which every encountered transaction is in the list
      */
     private static long scan(LogView view, long fromOffset, long toOffset, List<Ended> ended)
             throws IOException {
@@ -130,7 +129,8 @@ public final class AbortedCheck {
                 scanner.throwIfFaulty();
             }
         } catch (DamagedLogException e) {
-            // The outcome of an open transaction is behind the damage, and the index may be wrong.
+            // The outcome of an open transaction lies beyond the damage, and the index may be
+            // wrong.
             if (!open.isEmpty()) {
                 throw e;
             }

@@ -3,11 +3,10 @@ package io.taffrail.broker.storage.read;
 import io.taffrail.protocol.records.BatchHeader;
 
 /**
- * What compactions have done to a log.
- *
- * @param cleanOffset everything before it has been through one
- * @param endedMs when the last one ended, in milliseconds since 1970; -1 for never
- * @param savedBytes what they have taken off the log
+ * The compaction progress of a log.
+ * @param cleanOffset everything before it has been compacted
+ * @param endedMs when the last compaction ended, in Unix milliseconds; -1 for never
+ * @param savedBytes the total bytes that compactions have removed
  */
 public record Compacted(long cleanOffset, long endedMs, long savedBytes) {
 
@@ -16,7 +15,7 @@ public record Compacted(long cleanOffset, long endedMs, long savedBytes) {
     /** The log may have lost records to compaction, and no part of it is known to be clean. */
     public static final Compacted IN_PART = new Compacted(1, -1, 0);
 
-    /** The log was cut there: what comes behind it now has been through none. */
+    /** The progress after a truncation to that offset: later records have not been compacted. */
     public Compacted cutTo(long offset) {
         return offset < cleanOffset ? new Compacted(offset, endedMs, savedBytes) : this;
     }

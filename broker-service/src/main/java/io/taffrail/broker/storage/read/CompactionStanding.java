@@ -3,14 +3,13 @@ package io.taffrail.broker.storage.read;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far one log is compacted.
- *
- * @param cleanOffset everything before it has been through a compaction
- * @param cleanBytes of closed segments that have been compacted
- * @param dirtyBytes of closed segments that have not; the active one never counts
- * @param compactedMs when the last compaction ended, in milliseconds since 1970; -1 for never
- * @param savedBytes what compactions have taken off this replica so far
- * @param failure why the log cannot be compacted at present, or null
+ * The compaction status of one log.
+ * @param cleanOffset everything before it has been compacted
+ * @param cleanBytes the size of the compacted closed segments
+ * @param dirtyBytes the size of the uncompacted closed segments; the active segment never counts
+ * @param compactedMs when the last compaction ended, in Unix milliseconds; -1 for never
+ * @param savedBytes the total bytes that compactions have removed from this replica
+ * @param failure why the log currently cannot be compacted, or null
  */
 public record CompactionStanding(
         long cleanOffset,
@@ -21,8 +20,8 @@ public record CompactionStanding(
         @Nullable String failure) {
 
     /**
-     * The share of the closed segments that is dirty, which {@code min.cleanable.dirty.ratio}
-     * bounds.
+     * The dirty fraction of the closed segments, which is compared with {@code
+     * min.cleanable.dirty.ratio}.
      */
     public double dirtyRatio() {
         long all = cleanBytes + dirtyBytes;

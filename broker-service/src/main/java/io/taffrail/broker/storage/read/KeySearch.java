@@ -9,7 +9,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Looks for a key in the last batches of a log, which are mostly still in the system's memory. */
+/** Searches for a key in the last batches of a log, which are usually still in the page cache. */
 public final class KeySearch {
 
     private static final int RECORD_BYTES_MAX = 64 << 20;
@@ -21,18 +21,16 @@ public final class KeySearch {
     private KeySearch() {}
 
     /**
-     * What was found.
-     *
-     * @param newestOffset of the key's newest record, or {@link #NONE}
-     * @param nextOffset behind the last batch that was read
+     * The result of a search.
+     * @param newestOffset the offset of the key's newest record, or {@link #NONE}
+     * @param nextOffset the offset after the last batch that was read
      */
     public record Found(long newestOffset, long nextOffset) {}
 
     /**
-     * Reads from an offset to the end of the log, or until the bound. A record of an open
-     * transaction counts, since it may be committed; one that was aborted does not.
-     *
-     * @param bytesMax the most to read; a batch that has more is not read
+     * Reads from an offset to the end of the log or the byte limit. A record of an open transaction
+     * counts, because it may be committed; an aborted record does not.
+     * @param bytesMax the maximum to read; a batch that exceeds it is not read
      */
     public static Found search(LogView log, byte[] key, long fromOffset, int bytesMax)
             throws IOException {

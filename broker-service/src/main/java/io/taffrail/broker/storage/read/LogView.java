@@ -16,9 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log as it was at one moment, for readers on any thread. What it shows never changes and never
- * grows; a reader that wants more takes a newer view. Its segments stay readable for {@code
- * file.delete.delay.ms} after retention has taken them out of newer views.
+ * An immutable snapshot of a log, for readers on any thread. A reader that needs later records must
+ * get a newer view. Its segments stay readable for {@code file.delete.delay.ms} after retention has
+ * removed them from newer views.
  */
 public final class LogView {
 
@@ -74,14 +74,14 @@ public final class LogView {
     }
 
     /**
-     * Where the oldest transaction begins that is open, or whose end is not replicated yet; -1 when
-     * there is none. The log may have lost its first records since.
+     * The first offset of the oldest transaction that is open or whose marker is not replicated
+     * yet; -1 if there is none. Its first records may have been deleted since.
      */
     public long firstOpenTransactionOffset() {
         return firstOpenTransactionOffset;
     }
 
-    /** When the oldest open transaction began, in milliseconds since 1970; -1 when none is open. */
+    /** The start of the oldest open transaction, in Unix milliseconds; -1 if none is open. */
     public long openTransactionSinceMs() {
         return openTransactionSinceMs;
     }
@@ -94,7 +94,7 @@ public final class LogView {
         return segments.length;
     }
 
-    /** The bytes of all segments. */
+    /** The total size of all segments. */
     public long sizeInBytes() {
         long total = activeSizeBytes;
         for (int i = 0; i < segments.length - 1; i++) {
@@ -103,7 +103,7 @@ public final class LogView {
         return total;
     }
 
-    /** Where the epoch ends in this log, as OffsetForLeaderEpoch answers it. */
+    /** The end of the epoch in this log, as OffsetForLeaderEpoch reports it. */
     public LeaderEpochs.EpochEnd endOffsetFor(int epoch) {
         return leaderEpochs.endOffsetFor(epoch, endOffset);
     }
@@ -113,9 +113,8 @@ public final class LogView {
     }
 
     /**
-     * How far the log is compacted.
-     *
-     * @param failure why it cannot be at present, or null
+     * The log's compaction status.
+     * @param failure why it currently cannot be compacted, or null
      */
     public CompactionStanding compaction(@Nullable String failure) {
         long cleanBytes = 0;
@@ -137,8 +136,8 @@ public final class LogView {
     }
 
     /**
-     * The same as {@link #read} for those who want records: it passes over the batches at the
-     * beginning in which compaction has left none, unless nothing else is there to be read.
+     * Like {@link #read}, but skips leading batches that compaction has emptied, unless there is
+     * nothing else to read.
      */
     public ReadResult readRecords(
             long startOffset, int maxBytes, long upToOffset, boolean minOneBatch)
@@ -151,7 +150,10 @@ public final class LogView {
         return found;
     }
 
-    /** Where the first batch with records begins that ends before the bound, or the offset. */
+    /**
+     * The base offset of the first non-empty batch that ends below the limit, or the given offset
+     * if there is none.
+     */
     private long firstRecordFrom(long offset, long bound) throws IOException {
         for (int slot = slotOf(offset); slot < segments.length; slot++) {
             BatchScanner scanner = segments[slot].scanFrom(offset, sizeOf(slot));
@@ -170,12 +172,11 @@ public final class LogView {
     }
 
     /**
-     * Finds the batches from an offset on.
-     *
-     * @param upToOffset no batch that reaches this offset is given: the high watermark, or the last
-     *     stable offset
-     * @param minOneBatch give the first batch even when it alone is over {@code maxBytes}
-     * @throws DamagedLogException when bytes do not read as they were written
+     * Locates the batches from an offset on.
+     * @param upToOffset the high watermark or last stable offset; no batch that reaches it is
+     * returned
+     * @param minOneBatch return the first batch even if it exceeds {@code maxBytes}
+     * @throws DamagedLogException if the data is corrupt
      */
     public ReadResult read(long startOffset, int maxBytes, long upToOffset, boolean minOneBatch)
             throws IOException {
@@ -197,10 +198,9 @@ public final class LogView {
     }
 
     /**
-     * The aborted transactions that have records in what {@link #read} gave, and perhaps some with
-     * records shortly behind it.
-     *
-     * @param upToOffset the bound of the read: the last stable offset
+     * The aborted transactions with records in a result of {@link #read}, and possibly some with
+     * records shortly after it.
+     * @param upToOffset the limit of the read: the last stable offset
      */
     public List<AbortedTransaction> abortedIn(LogSlice slice, long upToOffset) throws IOException {
         if (slice.isEmpty() || !hasAborted && abortedCheck.trusts(slice.firstBatchBaseOffset())) {
@@ -213,18 +213,18 @@ public final class LogView {
         return abortedBetween(from, to);
     }
 
-    /** Those that have records between the offsets, the second of which is excluded. */
+    /** The aborted transactions with records in the offset range; the end is exclusive. */
     public List<AbortedTransaction> abortedBetween(long fromOffset, long toOffset)
             throws IOException {
         List<AbortedTransaction> corrected = abortedCheck.correction(this, fromOffset, toOffset);
         return corrected != null ? corrected : indexedBetween(fromOffset, toOffset);
     }
 
-    /** The same according to the indexes alone. */
+    /** The aborted transactions in the range according to the indexes, without verification. */
     List<AbortedTransaction> indexedBetween(long fromOffset, long toOffset) throws IOException {
         var found = new ArrayList<AbortedTransaction>();
         boolean isComplete = !hasAborted;
-        // A transaction is listed where it ended.
+        // A transaction is indexed in the segment of its marker.
         for (int slot = slotOf(fromOffset); slot < segments.length && !isComplete; slot++) {
             AbortedIndex aborted = segments[slot].aborted();
             isComplete = aborted != null && aborted.find(fromOffset, toOffset, found);
@@ -233,8 +233,9 @@ public final class LogView {
     }
 
     /**
-     * The next segment begins behind the offset, so the one that was read had it. The next one's
-     * first batch, which is whole, would be blamed otherwise, and the other never repaired.
+     * If the next segment starts after the offset, this segment should have contained it. Without
+     * this check, the next segment's intact first batch would be reported as damaged, and this
+     * segment never repaired.
      */
     private void throwIfMissing(int slot, long startOffset) throws IOException {
         if (slot + 1 < segments.length && startOffset < segments[slot + 1].baseOffset()) {
@@ -247,7 +248,10 @@ public final class LogView {
         }
     }
 
-    /** Null when the segment has no batch that reaches the offset, so that the next one must. */
+    /**
+     * Returns null if no batch in the segment reaches the offset, so that the next segment must be
+     * read.
+     */
     private @Nullable LogSlice readSegment(
             int slot, long startOffset, int maxBytes, long bound, boolean minOneBatch)
             throws IOException {
@@ -267,7 +271,7 @@ public final class LogView {
         boolean isEmpty = header.recordCount() == 0;
         boolean isExpected = baseOffset <= startOffset;
         if (header.lastOffset() >= bound) {
-            // A damaged header must not keep a reader waiting for ever.
+            // A damaged header must not keep a reader waiting forever.
             provenEnd(segment, position, isExpected, firstBatchEnd);
             return LogSlice.empty(startOffset);
         }
@@ -289,10 +293,9 @@ public final class LogView {
     }
 
     /**
-     * Up to where the batches may be given: all, unless one of them is damaged on the disk.
-     *
-     * @param isExpected whether the first begins at an offset where it may
-     * @throws DamagedLogException when that is damaged
+     * Verifies the batches, and returns the position up to which they are intact.
+     * @param isExpected whether the first batch has a plausible base offset
+     * @throws DamagedLogException if the first batch is damaged
      */
     private static long provenEnd(Segment segment, long position, boolean isExpected, long end)
             throws IOException {
@@ -302,7 +305,7 @@ public final class LogView {
         }
         var proof = new BatchVerifier(segment, from, -1, end);
         while (proof.next()) {
-            // Each shows itself to be whole.
+            // Stops before the first damaged batch.
         }
         if (proof.position() == position || from == position && !isExpected) {
             throw new DamagedLogException(segment.file().path(), position, "the batch is corrupt");
@@ -356,7 +359,7 @@ public final class LogView {
         }
     }
 
-    /** The segment that holds the offset. */
+    /** The index of the segment that contains the offset. */
     int slotOf(long offset) {
         int low = 0;
         int high = segments.length - 1;
@@ -371,7 +374,7 @@ public final class LogView {
         return Math.max(high, 0);
     }
 
-    /** How many bytes of that segment the view shows. */
+    /** The number of bytes of that segment that are visible in this view. */
     long sizeOf(int slot) {
         return slot == segments.length - 1 ? activeSizeBytes : segments[slot].sizeBytes();
     }
@@ -380,12 +383,12 @@ public final class LogView {
         return slot == segments.length - 1 ? endOffset : segments[slot + 1].baseOffset();
     }
 
-    /** The first record that is not older than the timestamp, or null when all are older. */
+    /** The first record with at least that timestamp, or null if all are older. */
     public @Nullable TimestampOffset lookupByTimestamp(long timestamp) throws IOException {
         return new TimeSearch(this).firstNotOlder(timestamp);
     }
 
-    /** The first of the newest records, or null when no record has a timestamp. */
+    /** The first record with the largest timestamp, or null if no record has a timestamp. */
     public @Nullable TimestampOffset maxTimestamp() throws IOException {
         return new TimeSearch(this).newest();
     }

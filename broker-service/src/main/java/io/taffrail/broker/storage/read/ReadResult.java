@@ -3,19 +3,18 @@ package io.taffrail.broker.storage.read;
 import io.taffrail.kernel.disk.AppendFile;
 import org.jspecify.annotations.Nullable;
 
-/** What a read of a log gives. */
+/** The result of reading a log. */
 public sealed interface ReadResult {
 
     /**
-     * Whole batches that lie next to each other in one file. The first may start before the offset
-     * that was asked for, which clients skip.
-     *
-     * @param file where they lie, or null when there are none
-     * @param sizeInBytes 0 when there is nothing to read yet
-     * @param firstBatchBaseOffset the base offset of the first batch, or the offset asked for
-     * @param isFirstEmpty whether compaction has left no record in the first batch
+     * Whole batches that are adjacent in one file. The first may start before the requested offset;
+     * clients skip those records.
+     * @param file the file that contains them, or null if there are none
+     * @param sizeInBytes 0 if there is nothing to read yet
+     * @param firstBatchBaseOffset the base offset of the first batch, or the requested offset
+     * @param isFirstEmpty whether compaction has removed all records of the first batch
      * @param availableBytes what a read without a byte limit would return; {@link #MORE_SEGMENTS}
-     *     if the next segment has records to read, too
+     * if the next segment also has records to read
      */
     record LogSlice(
             @Nullable AppendFile file,

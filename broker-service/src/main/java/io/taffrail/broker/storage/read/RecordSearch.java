@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Looks into one batch on disk. Apart from {@link LogView} because it alone unpacks records. */
+/**
+ * Searches the records of one batch on disk. Separate from {@link LogView}, which never
+ * decompresses records.
+ */
 final class RecordSearch {
 
     private static final int RECORD_BYTES_MAX = 64 << 20;
@@ -17,7 +20,7 @@ final class RecordSearch {
 
     private RecordSearch() {}
 
-    /** The first record of the batch that is neither older nor before the offset, or null. */
+    /** The batch's first record with at least that timestamp and offset, or null. */
     static @Nullable TimestampOffset firstNotOlder(
             AppendFile file, long position, BatchHeader header, long timestamp, long fromOffset)
             throws IOException {

@@ -6,7 +6,7 @@ import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds records of a log by their time. */
+/** Finds records in a log by timestamp. */
 final class TimeSearch {
 
     private final LogView view;
@@ -17,7 +17,7 @@ final class TimeSearch {
         this.logStartOffset = view.logStartOffset();
     }
 
-    /** The first record that is not older than the timestamp, or null when all are older. */
+    /** The first record with at least that timestamp, or null if all are older. */
     @Nullable TimestampOffset firstNotOlder(long timestamp) throws IOException {
         for (int slot = view.slotOf(logStartOffset); slot < view.segmentCount(); slot++) {
             if (view.segment(slot).maxTimestamp() >= timestamp) {
@@ -30,7 +30,7 @@ final class TimeSearch {
         return null;
     }
 
-    /** The first of the newest records, or null when no record has a timestamp. */
+    /** The first record with the largest timestamp, or null if no record has a timestamp. */
     @Nullable TimestampOffset newest() throws IOException {
         int newestSlot = -1;
         long newest = -1;
@@ -45,7 +45,7 @@ final class TimeSearch {
             return null;
         }
         TimestampOffset found = lookUpInSegment(newestSlot, newest);
-        // A batch without records has the time of those that compaction has taken from it.
+        // An empty batch keeps the timestamp of the records that compaction removed from it.
         return found == null ? newestRecord() : found;
     }
 

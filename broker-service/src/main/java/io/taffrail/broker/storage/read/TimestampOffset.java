@@ -1,4 +1,4 @@
 package io.taffrail.broker.storage.read;
 
-/** A record that a look-up by time found. */
+/** The result of a lookup by timestamp. */
 public record TimestampOffset(long offset, long timestamp, int leaderEpoch) {}

@@ -6,20 +6,20 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The transactions that were aborted by the markers of one segment, as Kafka stores them. A segment
- * without any has no such file.
+ * The transactions aborted by the markers of one segment, in Kafka's format. A segment without any
+ * has no such file.
  *
  * <pre>
  *  0  version             int16  0
  *  2  producer id         int64
- * 10  first offset        int64  of its first record, perhaps in an earlier segment
- * 18  last offset         int64  that of its marker
+ * 10  first offset        int64  of its first record, possibly in an earlier segment
+ * 18  last offset         int64  of its marker
  * 26  last stable offset  int64  no transaction that ended later has a record before it
  * </pre>
  *
- * The last two columns rise, the first of them strictly. Unlike the other indexes it may leave
- * nothing out. Crash story: what a segment that is not durable as a whole has here counts for
- * nothing, and is computed again from its batches ({@code ProducerRecovery}).
+ * The last offset strictly increases, and the last stable offset never decreases. Unlike the other
+ * indexes, this one must be complete. Crash safety: if a segment is not completely durable, its
+ * entries are ignored and recomputed from its batches ({@code ProducerRecovery}).
  */
 public final class AbortedIndex {
 
@@ -41,7 +41,7 @@ public final class AbortedIndex {
         return file;
     }
 
-    /** Adds an entry, also on a full disk. */
+    /** Adds an entry, even on a full disk. */
     public void append(AbortedTransaction aborted) throws IOException {
         file.append(
                 ByteBuffer.allocate(ENTRY_BYTES)
@@ -53,9 +53,8 @@ public final class AbortedIndex {
     }
 
     /**
-     * Finds the transactions with records between the offsets, the second of which is excluded.
-     *
-     * @return whether no later segment has any more of them
+     * Finds the transactions with records in the offset range; the end is exclusive.
+     * @return true if no later segment can contain more of them
      */
     public boolean find(long fromOffset, long upToOffset, List<AbortedTransaction> found)
             throws IOException {
@@ -80,7 +79,7 @@ public final class AbortedIndex {
         return false;
     }
 
-    /** The slot of the first entry whose marker is at or behind the offset, or the count. */
+    /** The slot of the first entry whose marker is at or after the offset, or the count. */
     private static int slotOf(Entries entries, long offset) throws IOException {
         return entries.last(slot -> entries.longAt(slot, LAST_AT) < offset) + 1;
     }
@@ -106,12 +105,12 @@ public final class AbortedIndex {
         return !file.isMalformed();
     }
 
-    /** Forgets the entries of markers at or behind the offset. */
+    /** Removes the entries of markers at or after the offset. */
     void truncateTo(long offset) throws IOException {
         file.truncateTo(slotOf(file.entries(), offset));
     }
 
-    /** Forgets the newest entries, whose markers could not be written. */
+    /** Removes the newest entries, whose markers could not be written. */
     public void undo(int count) throws IOException {
         file.uncountFrom(file.entryCount() - count);
     }

@@ -5,16 +5,16 @@ import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Reads whole batches, one after the other into the same memory, to check what they hold. */
+/** Reads whole batches into a reused buffer to verify them. */
 public final class BatchBody {
 
     private static final int BYTES_MIN = 64 * 1024;
 
     private final BatchHeader header = new BatchHeader();
-    // Most logs have nothing to be checked.
+    // Allocated lazily, because most logs need no verification.
     private ByteBuffer bytes = ByteBuffer.allocate(0);
 
-    /** Whether the batch that begins at that byte of the file is all there, and as its CRC says. */
+    /** Whether the batch at that file position is complete and matches its CRC. */
     public boolean isWhole(AppendFile file, long position, int sizeBytes) throws IOException {
         if (bytes.capacity() < sizeBytes) {
             bytes = ByteBuffer.allocate(Math.max(BYTES_MIN, sizeBytes));

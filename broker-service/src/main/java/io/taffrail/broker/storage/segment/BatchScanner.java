@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the batch headers of a log file, reading them in chunks so that a run of small batches
- * costs one system call. Every header is checked after it was read: what does not look like the
- * header of the next batch ends the walk with a fault instead of sending it astray.
+ * Iterates over the batch headers of a log file. It reads in chunks, so that a run of small batches
+ * costs one system call. Every header is validated, and an implausible one ends the scan with a
+ * fault.
  */
 public final class BatchScanner {
 
@@ -39,7 +39,7 @@ public final class BatchScanner {
         chunk.limit(0);
     }
 
-    /** Moves to the next batch; false at the end of the bytes, or at a fault. */
+    /** Moves to the next batch; false at the end of the range or at a fault. */
     public boolean next() throws IOException {
         position = nextPosition;
         long left = endPosition - position;
@@ -85,7 +85,7 @@ public final class BatchScanner {
         return true;
     }
 
-    /** Goes back to where the walk stood before its first step; what was read stays at hand. */
+    /** Returns to the start position, and keeps the buffered chunk. */
     void rewindTo(long startPosition, long startOffsetMin) {
         nextPosition = startPosition;
         offsetMin = startOffsetMin;
@@ -97,7 +97,7 @@ public final class BatchScanner {
         return false;
     }
 
-    /** The current batch's header; its records are not behind it in this buffer. */
+    /** The current batch's header. The buffer does not include its records. */
     public BatchHeader header() {
         return header;
     }
@@ -131,17 +131,17 @@ public final class BatchScanner {
         return nextPosition;
     }
 
-    /** Why the walk stopped before the end, or null. */
+    /** Why the scan stopped before the end, or null. */
     public @Nullable String fault() {
         return fault;
     }
 
-    /** Whether the fault is that the bytes end inside a batch. */
+    /** Whether the fault is that the data ends inside a batch. */
     public boolean isCutOff() {
         return isCutOff;
     }
 
-    /** Stops a reader at a fault, naming the place. */
+    /** Throws, with the location, if the scan stopped at a fault. */
     public void throwIfFaulty() throws DamagedLogException {
         if (fault != null) {
             throw new DamagedLogException(file.path(), position, offsetMin, fault);

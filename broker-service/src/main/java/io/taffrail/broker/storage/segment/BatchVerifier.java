@@ -4,8 +4,8 @@ import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 
 /**
- * Reads batches of a segment to see whether each is as it was written: its checksum matches, and it
- * begins at the offset where the one before ends. (The checksum does not cover the first offset.)
+ * Verifies the batches of a segment: each must match its checksum and start at the offset where the
+ * previous one ends. The checksum does not cover the base offset.
  */
 public final class BatchVerifier {
 
@@ -17,8 +17,8 @@ public final class BatchVerifier {
     private long offset;
 
     /**
-     * @param position where a batch begins
-     * @param offset what that batch is expected to begin at, or -1 when that is not known
+     * @param position the position of a batch
+     * @param offset that batch's expected base offset, or -1 if unknown
      */
     public BatchVerifier(Segment segment, long position, long offset, long endPosition)
             throws IOException {
@@ -30,7 +30,7 @@ public final class BatchVerifier {
         this.scanner = new BatchScanner(segment.file(), position, endPosition, offsetMin);
     }
 
-    /** Moves past the next batch when it is whole; false at the end, and before damage. */
+    /** Advances past the next batch if it is intact; false at the end and at damage. */
     public boolean next() throws IOException {
         if (!scanner.next()) {
             return false;
@@ -49,12 +49,12 @@ public final class BatchVerifier {
         return isNext && body.isWhole(segment.file(), position, header.sizeInBytes());
     }
 
-    /** Up to where all is whole. */
+    /** The position up to which all batches are intact. */
     public long position() {
         return position;
     }
 
-    /** The offset that the batch there is expected to begin at. */
+    /** The expected base offset of the batch at that position. */
     public long offset() {
         return offset;
     }

@@ -12,7 +12,7 @@ import java.io.IOException;
  */
 public final class IndexCheck {
 
-    /** How far headers are read from each of two places. */
+    /** How many bytes of batches are sampled at each of two positions. */
     private static final int SAMPLE_BYTES = 32 * 1024;
 
     private IndexCheck() {}
@@ -38,7 +38,8 @@ public final class IndexCheck {
                 offsets.findFault(segment.sizeBytes()) != null
                         || times.findFault(endOffset) != null
                         || !hasNewestTimestamp(disk, segment);
-        // Where the batches are the damaged part, the indexes lead readers past them.
+        // If the batches are the damaged part, keep the indexes, which let readers skip past the
+        // damage.
         return disagrees && isIntact(segment);
     }
 
@@ -48,7 +49,7 @@ public final class IndexCheck {
         return aborted == null || aborted.isWellFormed(segment.baseOffset(), endOffset);
     }
 
-    /** Retention goes by the last entry, so a truncated time index would delete records early. */
+    /** Retention uses the last entry, so a truncated time index would delete records early. */
     private static boolean hasNewestTimestamp(Disk disk, Segment segment) throws IOException {
         long newestMs = segment.timeIndex().lastTimestamp();
         long newestOffset = segment.timeIndex().lastOffset();

@@ -78,7 +78,7 @@ public final class IndexFile {
         return tail().count;
     }
 
-    /** The entries as of now, for one thread. */
+    /** A snapshot of the entries, for use by one thread. */
     Entries entries() throws IOException {
         return new Entries(tail());
     }
@@ -134,7 +134,8 @@ public final class IndexFile {
     }
 
     /**
-     * Synced, or after a crash old entries could pass for those of the records that replaced them.
+     * Synced, because after a crash old entries could be mistaken for those of the records that
+     * replaced them.
      */
     private void dropUncounted() throws IOException {
         long usedBytes = (long) writtenCount * entryBytes;

@@ -6,16 +6,16 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From an offset to a byte position in the segment, for one batch in every {@code
- * index.interval.bytes}. Being sparse it gives a place to start walking from, at or before the one
- * that is wanted.
+ * A sparse index from offsets to byte positions in the segment, with one entry per {@code
+ * index.interval.bytes}. A lookup returns a position at or before the requested batch, from which
+ * to scan.
  *
  * <pre>
  * 0  base offset of a batch, relative to the segment's  int32
  * 4  byte position of that batch                         int32
  * </pre>
  *
- * Both columns rise strictly. Crash story: see {@link IndexFile}.
+ * Both columns strictly increase. Crash safety: see {@link IndexFile}.
  */
 public final class OffsetIndex {
 
@@ -33,7 +33,7 @@ public final class OffsetIndex {
         return file;
     }
 
-    /** Adds an entry, unless it would not rise. */
+    /** Adds an entry, unless its offset is not above the last one. */
     void append(long batchBaseOffset, long position) throws IOException {
         Entries entries = file.entries();
         if (entries.count() == 0 || batchBaseOffset > offsetAt(entries, entries.count() - 1)) {
@@ -58,7 +58,7 @@ public final class OffsetIndex {
         return slot < 0 ? 0 : positionAt(entries, slot);
     }
 
-    /** The offset of the first indexed batch that begins at that byte or behind it, or -1. */
+    /** The offset of the first indexed batch that starts at or after that byte, or -1. */
     long offsetAtOrBehindByte(long byteBound) throws IOException {
         Entries entries = file.entries();
         int slot = lastAtOrBeforeByte(entries, byteBound - 1) + 1;
@@ -85,7 +85,7 @@ public final class OffsetIndex {
         return file.entryCount();
     }
 
-    /** Forgets the entries of batches that start at or after the offset. */
+    /** Removes the entries of batches that start at or after the offset. */
     void truncateTo(long offset) throws IOException {
         file.truncateTo(lastAtOrBefore(file.entries(), offset - 1) + 1);
     }
@@ -94,7 +94,7 @@ public final class OffsetIndex {
         file.truncateTo(0);
     }
 
-    /** What is wrong with the entries for a segment of that size, or null. Reads all of them. */
+    /** Validates all entries for a segment of that size, and returns the fault or null. */
     public @Nullable String findFault(long segmentBytes) throws IOException {
         Entries entries = file.entries();
         int count = entries.count();

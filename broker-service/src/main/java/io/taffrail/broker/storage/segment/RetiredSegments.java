@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Segments that have left their log. Their files are renamed at once, so that no start takes them
- * for the log's. They are deleted in the background after {@code file.delete.delay.ms}, but not
- * while a sync or a compaction has pinned them.
+ * Segments that have been removed from their log. Their files are renamed immediately, so that they
+ * are not loaded at the next start. They are deleted in the background after {@code
+ * file.delete.delay.ms}, but not while a sync or a compaction has pinned them.
  */
 public final class RetiredSegments {
 
     /**
-     * A response refers to the open file until its socket has taken it. Clients give up on a
-     * request after this time by default.
+     * A response references the open file until it has been written to the socket. This is the
+     * clients' default request timeout.
      */
     private static final long SEND_MS_MAX = 30_000;
 
@@ -37,7 +37,7 @@ public final class RetiredSegments {
         retired.add(new Retired(segment, delayMs, nowMs));
     }
 
-    /** While producers wait for space, readers get no delay. */
+    /** The delay for readers is skipped while producers are waiting for space. */
     public void deleteDue(long nowMs) {
         FreeSpace space = disk.volume().space();
         for (var all = retired.iterator(); all.hasNext(); ) {

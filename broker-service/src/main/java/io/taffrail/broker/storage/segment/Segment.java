@@ -15,9 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of batches with its indexes. The owner of the log appends; any thread reads up to the
- * size that a {@code LogView} gave it. Files are opened at their first use, since most segments of
- * most logs are never read.
+ * A file of batches with its indexes. The log's owner appends; any thread reads up to the size in
+ * its {@code LogView}. Files are opened on first use, because most segments are never read.
  */
 public final class Segment {
 
@@ -31,7 +30,7 @@ public final class Segment {
 
     private final SegmentFile file;
 
-    /** Null where no marker in the segment has aborted a transaction. */
+    /** Null if no marker in the segment has aborted a transaction. */
     private volatile @Nullable AbortedIndex aborted;
 
     private volatile long sizeBytes;
@@ -48,9 +47,9 @@ public final class Segment {
     private long bytesSinceIndexEntry;
 
     /**
-     * @param sizeBytes what the directory says; 0 for a new segment
-     * @param hasOffsetIndex whether the directory lists the index
-     * @param hasTimeIndex whether the directory lists the index
+     * @param sizeBytes the size of the log file; 0 for a new segment
+     * @param hasOffsetIndex whether the offset index file exists
+     * @param hasTimeIndex whether the time index file exists
      */
     public Segment(
             LogDisk disk,
@@ -79,7 +78,7 @@ public final class Segment {
                         baseOffset);
     }
 
-    /** A new one whose files have that suffix behind their usual names. */
+    /** Creates a segment whose file names have that additional suffix. */
     public static Segment beside(LogDisk disk, Path directory, long baseOffset, String suffix)
             throws IOException {
         for (String kind : LogFiles.OF_SEGMENT) {
@@ -90,7 +89,7 @@ public final class Segment {
         return segment;
     }
 
-    /** This closed segment for reading, after its log file was renamed. */
+    /** Reopens this closed segment for reading after its log file was renamed. */
     public Segment reopenAt(Path logFile) {
         var reopened =
                 new Segment(
@@ -107,7 +106,7 @@ public final class Segment {
         return reopened;
     }
 
-    /** Gives the files their usual names. Repeat it after a {@link DiskFullException}. */
+    /** Renames the files to their regular names. Repeat it after a {@link DiskFullException}. */
     public void takeUsualNames() throws IOException {
         for (SegmentFile each : files()) {
             each.rename("");
@@ -126,7 +125,7 @@ public final class Segment {
         indexes().forEach(index -> index.segmentFile().evict());
     }
 
-    /** The log file first. */
+    /** All files, starting with the log file. */
     private List<SegmentFile> files() {
         var files = new ArrayList<>(List.of(file));
         indexes().forEach(index -> files.add(index.segmentFile()));
@@ -153,13 +152,13 @@ public final class Segment {
         return timeIndex;
     }
 
-    /** The transactions that markers in it have aborted; null where there are none. */
+    /** The transactions that this segment's markers aborted; null if there are none. */
     public @Nullable AbortedIndex aborted() {
         return aborted;
     }
 
     /**
-     * @param exists whether the directory lists the index
+     * @param exists whether the index file exists
      */
     public AbortedIndex abortedOrNew(boolean exists) {
         AbortedIndex known = aborted;
@@ -173,7 +172,7 @@ public final class Segment {
         return known;
     }
 
-    /** What of it may be served as it is. */
+    /** The byte range that has been verified and may be served without a check. */
     public VerifiedRange proven() {
         return proven;
     }
@@ -197,7 +196,10 @@ public final class Segment {
         return wasServed;
     }
 
-    /** Keeps its files until {@link #unpin}, even if it leaves the log. On the log's loop. */
+    /**
+     * Keeps the files until {@link #unpin}, even if the segment is removed from the log. Call on
+     * the log's loop.
+     */
     public void pin() {
         pins.incrementAndGet();
     }
@@ -210,12 +212,12 @@ public final class Segment {
         return pins.get() > 0;
     }
 
-    /** Writes whole batches; the caller then tells of each by {@link #added}. */
+    /** Writes whole batches; the caller then reports each with {@link #added}. */
     public void write(ByteBuffer[] buffers, int count) throws IOException {
         file().append(buffers, count);
     }
 
-    /** Counts a batch that was written, and indexes it when the last entry is far enough back. */
+    /** Accounts for a written batch, and indexes it if the index interval has been exceeded. */
     public void added(
             long batchBaseOffset,
             int batchBytes,
@@ -245,7 +247,8 @@ public final class Segment {
             timeIndex.append(maxTimestamp, maxTimestampOffset);
             offsetIndex.append(batchBaseOffset, sizeBytes);
         } catch (DiskFullException e) {
-            // No descriptor to read the last entry. These indexes may omit any batch.
+            // No file descriptor is available to read the last entry. These indexes may omit any
+            // batch.
         }
     }
 
@@ -259,25 +262,25 @@ public final class Segment {
         return maxTimestamp;
     }
 
-    /** The newest timestamp or, where no record has one, when the file was last written. */
+    /** The largest timestamp or, if no record has one, the file's modification time. */
     public long newestMs() throws IOException {
         long newest = maxTimestamp();
         return newest >= 0 ? newest : lastModifiedMs();
     }
 
-    /** When the log file was last written; it must be there. */
+    /** The modification time of the log file, which must exist. */
     public long lastModifiedMs() throws IOException {
         return file.lastModifiedMs();
     }
 
-    /** Told at each look whether to roll, so that the first one counts. */
+    /** The time passed to the first call. Called at each check whether to roll. */
     public long usedSinceMs(long nowMs) {
         usedSinceMs = usedSinceMs < 0 ? nowMs : usedSinceMs;
         return usedSinceMs;
     }
 
     /**
-     * The time of the first batch, for rolling by age; -1 when it has none, or the segment is
+     * The timestamp of the first batch, for rolling by age; -1 if it has none or the segment is
      * empty.
      */
     public long firstTimestamp() throws IOException {
@@ -289,7 +292,7 @@ public final class Segment {
         return firstTimestamp;
     }
 
-    /** Prepares an existing segment to be appended to: the state that appends keep up. */
+    /** Restores the state that appends maintain, so that an existing segment can be appended to. */
     public void resume(long knownMaxTimestamp, long knownMaxTimestampOffset) {
         maxTimestamp = knownMaxTimestamp;
         maxTimestampOffset = knownMaxTimestampOffset;
@@ -297,8 +300,8 @@ public final class Segment {
     }
 
     /**
-     * Gives the time index a temporary name. A partial one looks valid, and would make retention
-     * delete the segment early. A missing one repeats the rebuild.
+     * Gives the time index a temporary name. A partial index looks valid and would make retention
+     * delete the segment early, whereas a missing one triggers another rebuild.
      */
     public void beginIndexRebuild() throws IOException {
         SegmentFile times = timeIndex.file().segmentFile();
@@ -316,7 +319,7 @@ public final class Segment {
         takeUsualNames();
     }
 
-    /** Goes back to a batch from which on the indexes are to be written again. */
+    /** Rewinds to the batch from which the indexes are to be rebuilt. */
     public void startOver(long position, long offset) throws IOException {
         offsetIndex.truncateTo(offset);
         timeIndex.truncateTo(offset);
@@ -331,15 +334,15 @@ public final class Segment {
         recomputeMaxTimestamp();
     }
 
-    /** Whether an index has no space for another entry within the bound. */
+    /** Whether an index has no room for another entry within the size limit. */
     public boolean isIndexFull(int indexBytes) throws IOException {
         return (offsetIndex.entryCount() + 1L) * OffsetIndex.ENTRY_BYTES > indexBytes
                 || (timeIndex.entryCount() + 2L) * TimeIndex.ENTRY_BYTES > indexBytes;
     }
 
     /**
-     * Completes the indexes, when nothing more will be appended for now. The last entry of the time
-     * index is not one that may be left out: it tells how new a sealed segment is.
+     * Completes the indexes when appending stops. The last time index entry is mandatory, because
+     * it holds a sealed segment's largest timestamp.
      */
     public void seal() throws IOException {
         file.finishTruncation();
@@ -354,7 +357,7 @@ public final class Segment {
         return files().stream().filter(SegmentFile::exists).map(AppendFile.class::cast).toList();
     }
 
-    /** A walk that starts at or before the batch which holds the offset. */
+    /** A scanner that starts at or before the batch that contains the offset. */
     public BatchScanner scanFrom(long offset, long endPosition) throws IOException {
         try {
             return scanAt(offsetIndex.positionAtOrBefore(offset), offset, endPosition);
@@ -363,7 +366,7 @@ public final class Segment {
         }
     }
 
-    /** Where the readable batches end. */
+    /** The end offset of the readable batches. */
     public long readableEndOffset() throws IOException {
         BatchScanner scanner = scanFrom(Long.MAX_VALUE, sizeBytes);
         long end = baseOffset;
@@ -373,17 +376,17 @@ public final class Segment {
         return end;
     }
 
-    /** After {@link #startOver}: the file has that size, although it ends inside a batch. */
+    /** Restores the file's size after {@link #startOver}, although it ends inside a batch. */
     public void keepPartialBatch(long fileBytes) {
         sizeBytes = fileBytes;
     }
 
-    /** An offset behind all batches before that byte, or -1 when only the end is known to be. */
+    /** An offset after all batches before that byte, or -1 if the index has none. */
     public long offsetBehind(long position) throws IOException {
         return offsetIndex.offsetAtOrBehindByte(position);
     }
 
-    /** A walk that starts at or before the batch which holds the byte. */
+    /** A scanner that starts at or before the batch that contains the byte. */
     public BatchScanner scanFromByte(long byteBound, long endPosition) throws IOException {
         try {
             return scanAt(
@@ -393,7 +396,7 @@ public final class Segment {
         }
     }
 
-    /** A damaged index must not mislead a reader: then the search starts at the front. */
+    /** Falls back to the start of the segment if a damaged index points to the wrong position. */
     private BatchScanner scanAt(long start, long offset, long endPosition) throws IOException {
         if (start > 0 && start < endPosition) {
             var scanner = new BatchScanner(file(), start, endPosition, baseOffset);
@@ -405,9 +408,7 @@ public final class Segment {
         return new BatchScanner(file(), 0, endPosition, baseOffset);
     }
 
-    /**
-     * Cuts the log and its indexes to the bytes before the position, where that offset would be.
-     */
+    /** Truncates the log file to the position, and the indexes to the corresponding offset. */
     public void truncate(long position, long offset) throws IOException {
         file().truncate(position);
         sizeBytes = position;
@@ -431,12 +432,12 @@ public final class Segment {
         usedSinceMs = -1;
     }
 
-    /** Nothing was ever written to it, so that there is nothing to check. */
+    /** Whether the segment was never written to, so that there is nothing to check. */
     public boolean isBlank() {
         return sizeBytes == 0 && offsetIndex.file().isAbsent() && timeIndex.file().isAbsent();
     }
 
-    /** Finds the newest record again, from the last index entry on. */
+    /** Recomputes the largest timestamp, scanning from the last index entry. */
     public void recomputeMaxTimestamp() throws IOException {
         long newest = timeIndex.lastTimestamp();
         long newestOffset = timeIndex.lastOffset();
@@ -456,7 +457,7 @@ public final class Segment {
         file.truncate(sizeBytes);
     }
 
-    /** Takes the segment out of the log; readers with a view of it read on. */
+    /** Marks the files as deleted. Readers with an older view can continue to read them. */
     public void renameAsDeleted() throws IOException {
         String suffix = LogFiles.DELETED;
         for (int i = 1; disk.exists(file.pathWith(suffix)); i++) {
@@ -475,15 +476,15 @@ public final class Segment {
 
     /** Deletes the files. An open log file stays readable until {@link #close}. */
     public void deleteRenamed() throws IOException {
-        // The log file goes last, because it marks the suffix as taken.
+        // Delete the log file last, because it marks the suffix as taken.
         for (SegmentFile each : files().reversed()) {
             each.delete();
         }
     }
 
     /**
-     * Makes the records durable that the journal has kept so far; nothing when they are not needed
-     * any more, or when the segment was made durable as it closed.
+     * Syncs the records that only the journal has made durable. Does nothing if they are obsolete,
+     * or if the segment was synced when it was closed.
      */
     public void settle() throws IOException {
         file.settle();

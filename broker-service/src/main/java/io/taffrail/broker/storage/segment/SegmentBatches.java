@@ -5,10 +5,7 @@ import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/**
- * Reads the batches of a closed segment one after another, in large pieces, and gives none that is
- * not as it was written.
- */
+/** Reads the batches of a closed segment sequentially, in large chunks, and verifies each one. */
 public final class SegmentBatches {
 
     private final Segment segment;
@@ -17,7 +14,7 @@ public final class SegmentBatches {
     private final BatchHeader header = new BatchHeader();
     private ByteBuffer buffer;
 
-    /** Where in the file the buffer begins. */
+    /** The file position of the start of the buffer. */
     private long bufferPosition;
 
     private int position;
@@ -25,8 +22,8 @@ public final class SegmentBatches {
     private long nextOffset;
 
     /**
-     * @param fromOffset where to begin, with the batch that holds it
-     * @param buffer what is read into, unless a batch needs more
+     * @param fromOffset reading starts with the batch that contains this offset
+     * @param buffer the read buffer, unless a batch needs a larger one
      * @param batchBytesMax the largest batch that fits into the heap
      */
     public SegmentBatches(Segment segment, long fromOffset, ByteBuffer buffer, long batchBytesMax)
@@ -82,14 +79,17 @@ public final class SegmentBatches {
         return true;
     }
 
-    /** After the last batch: a file that was truncated between two batches shows no other fault. */
+    /**
+     * Call after the last batch: a file that was truncated between two batches shows no other
+     * fault.
+     */
     public void requireEndAt(long endOffset) throws IOException {
         if (nextOffset != endOffset) {
             throw damaged(endPosition, "the next segment begins at offset " + endOffset);
         }
     }
 
-    /** Brings as many bytes from the position on into the buffer. */
+    /** Ensures that the buffer holds that many bytes from the position on. */
     private void fetch(int bytes) throws IOException {
         if (buffer.limit() - position >= bytes) {
             return;
@@ -122,12 +122,12 @@ public final class SegmentBatches {
         return new DamagedLogException(segment.file().path(), at, nextOffset, what);
     }
 
-    /** The current batch's header, with its records behind it. */
+    /** The current batch's header, followed by its records in the buffer. */
     public BatchHeader header() {
         return header;
     }
 
-    /** Holds the whole batch from {@link #position} on, until the next one. */
+    /** Holds the whole batch from {@link #position} on, until the next batch is read. */
     public ByteBuffer buffer() {
         return buffer;
     }

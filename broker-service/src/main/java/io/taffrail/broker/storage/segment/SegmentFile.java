@@ -39,7 +39,10 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
     /** The operations in progress, or a negative state. */
     private volatile int users = NOT_OPEN;
 
-    /** A truncation that found the disk full. It precedes the next append or sync. */
+    /**
+     * The size of a truncation that failed on a full disk. It is applied before the next append or
+     * sync.
+     */
     private volatile long pendingSizeBytes = NONE;
 
     /** Some file systems report a failed write when the file is closed. */
@@ -304,12 +307,12 @@ final class SegmentFile implements AppendFile, SharedChannel, OpenFiles.Entry {
         disk.volume().openFiles().unpin();
     }
 
-    /** The file has, or is to be created under, another name than the usual one. */
+    /** Sets a path other than the regular one, at which the file exists or will be created. */
     void locateAt(Path path) {
         otherPath = path;
     }
 
-    /** Gives it the usual name followed by the suffix. */
+    /** Renames the file to its regular name plus the suffix. */
     synchronized void rename(String suffix) throws IOException {
         Path target = pathWith(suffix);
         if (!target.equals(path()) && disk.exists(path())) {

@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From a timestamp to an offset to start looking from. An entry says: up to and including this
- * offset, no record is newer than this timestamp.
+ * An index from timestamps to the offset at which to start searching. An entry means that no record
+ * up to and including its offset is newer than its timestamp.
  *
  * <pre>
  * 0  largest timestamp so far                              int64
  * 8  offset of its record, relative to the segment's base  int32
  * </pre>
  *
- * Both columns rise. The last entry of a sealed segment is its newest record. Crash story: see
+ * Both columns increase. The last entry of a sealed segment is its newest record. Crash safety: see
  * {@link IndexFile}.
  */
 public final class TimeIndex {
@@ -76,7 +76,7 @@ public final class TimeIndex {
         return segmentBaseOffset + entries.intAt(slot, 8);
     }
 
-    /** Forgets the entries of records at or after the offset. */
+    /** Removes the entries of records at or after the offset. */
     void truncateTo(long offset) throws IOException {
         Entries entries = file.entries();
         int count = entries.count();
@@ -90,7 +90,9 @@ public final class TimeIndex {
         file.truncateTo(0);
     }
 
-    /** What is wrong with the entries of a segment that ends at that offset, or null. */
+    /**
+     * Validates the entries for a segment that ends at that offset, and returns the fault or null.
+     */
     public @Nullable String findFault(long endOffset) throws IOException {
         Entries entries = file.entries();
         int count = entries.count();

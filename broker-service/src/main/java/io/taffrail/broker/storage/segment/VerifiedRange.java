@@ -1,11 +1,11 @@
 package io.taffrail.broker.storage.segment;
 
 /**
- * Which part of a file or log is known to be correct, in bytes or in offsets. What this run of the
- * broker has written is; what it found on the disk is checked before it is first served.
+ * The part of a file or log that is known to be intact, in bytes or offsets. Data written by this
+ * run of the broker is trusted; data found on disk is verified before it is first served.
  *
- * <p>Keeps one range, which grows as readers go on. A reader far from it has its part checked
- * again. Any thread.
+ * <p>Keeps one range, which grows as readers advance. Reads far from it are verified each time.
+ * Thread-safe.
  */
 public final class VerifiedRange {
 
@@ -17,13 +17,13 @@ public final class VerifiedRange {
     private volatile Range proven = NOTHING;
 
     /**
-     * @param foundEnd where it ended when it was opened; what is behind is our own
+     * @param foundEnd the end at the time of opening; later data was written by this run
      */
     public VerifiedRange(long foundEnd) {
         this.foundEnd = foundEnd;
     }
 
-    /** Where a check must begin for a reader up to the end; the end for nowhere. */
+    /** Where verification must start for a read up to the end; the end itself if none is needed. */
     public long unprovenFrom(long from, long end) {
         long found = foundEnd;
         if (from >= found) {
@@ -37,9 +37,10 @@ public final class VerifiedRange {
         return now.to >= Math.min(end, found) ? end : now.to;
     }
 
-    /** This part, from the beginning of a batch to the end of one, is correct. */
+    /** Marks a range of whole batches as verified. */
     public synchronized void add(long from, long upTo) {
-        // Who read before a cut may say so after it, and a batch need not end there any more.
+        // A read from before a truncation may report after it, when its end is no longer a batch
+        // boundary.
         long to = Math.min(upTo, foundEnd);
         if (from >= to) {
             return;
@@ -52,7 +53,7 @@ public final class VerifiedRange {
         }
     }
 
-    /** It was truncated to the end of a batch: what comes behind that is our own. */
+    /** Applies a truncation to a batch boundary. Later data is written by this run and trusted. */
     public synchronized void cut(long end) {
         foundEnd = Math.min(foundEnd, end);
         Range now = proven;

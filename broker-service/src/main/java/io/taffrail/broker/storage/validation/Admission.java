@@ -4,7 +4,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.validation.AppendResult.Awaited;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import java.util.HashSet;
 import java.util.List;
@@ -12,15 +12,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a batch may come into the log by what is in it, whatever its producer has sent before.
- * Lives on the loop that owns the log.
+ * Decides whether a batch may be appended based on its contents, regardless of its producer's
+ * earlier batches. Confined to the loop that owns the log.
  */
 public final class Admission {
 
     private static final Refused BEHIND =
             new Refused(
                     new Rejected(
-                            Rejection.INVALID_RECORD,
+                            ErrorCode.INVALID_RECORD,
                             "the schemas of an earlier batch are unknown"),
                     List.of(),
                     Awaited.SCHEMAS);
@@ -29,14 +29,17 @@ public final class Admission {
     private final BatchHeader header = new BatchHeader();
     private final FaultBudget faultsOfTurn = new FaultBudget();
 
-    /** Of this turn: what comes behind a batch that may pass later must not pass before it. */
+    /**
+     * The ordering keys of batches in the current write that may be accepted later; subsequent
+     * batches must not overtake them.
+     */
     private final Set<Object> heldLines = new HashSet<>();
 
     public Admission(BatchValidator validator) {
         this.validator = validator;
     }
 
-    /** Other appends come, in a write of their own. */
+    /** Resets the state for the next write. */
     public void beginTurn() {
         faultsOfTurn.reset();
         if (!heldLines.isEmpty()) {
@@ -44,7 +47,7 @@ public final class Admission {
         }
     }
 
-    /** A refusal, or null when the batch may come into the log. */
+    /** The rejection, or null if the batch may be appended. */
     public @Nullable Refused refusal(
             AppendRequest request, LogConfig config, int leaderEpoch, long nowMs) {
         boolean isBehind =
@@ -74,7 +77,7 @@ public final class Admission {
                 ? null
                 : new Refused(
                         new Rejected(
-                                Rejection.FENCED_LEADER_EPOCH,
+                                ErrorCode.FENCED_LEADER_EPOCH,
                                 "the coordinator wrote with leader epoch "
                                         + header.partitionLeaderEpoch()
                                         + ", but the current epoch is "

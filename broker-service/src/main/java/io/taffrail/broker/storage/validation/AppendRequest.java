@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One producer's batch.
- *
- * @param batches the bytes between position and limit, big-endian. They are changed in place (base
- *     offset, leader epoch, perhaps timestamps) and must stay untouched until the append returns
- * @param sender equal for all that comes over one connection; null where that is not known
- * @param timer for the batch's validation and recompression
+ * @param batches the bytes between position and limit, big-endian. They are modified in place (base
+ * offset, leader epoch, possibly timestamps), and the caller must not touch them until the append
+ * returns
+ * @param sender identifies the connection; null if unknown
+ * @param timer measures the batch's validation and recompression
  */
 public record AppendRequest(
         ByteBuffer batches, AppendOrigin origin, @Nullable Object sender, WorkTimer timer) {
@@ -27,8 +27,8 @@ public record AppendRequest(
     }
 
     /**
-     * Equal for batches that must stay in their order: those of a producer, and those of a
-     * connection where they name none.
+     * A key that is equal for batches that must stay in order: those of one producer or, without a
+     * producer ID, those of one connection.
      */
     public Object line() {
         if (batches.remaining() >= BatchHeader.SIZE_BYTES) {

@@ -3,16 +3,16 @@ package io.taffrail.broker.storage.validation;
 import io.taffrail.kernel.fault.Rejected;
 import java.util.List;
 
-/** What became of one request of an append. */
+/** The result of one append request. */
 public sealed interface AppendResult {
 
     /**
-     * The records are in the log, though perhaps not synced: see {@code LogView.syncedOffset}.
-     *
-     * @param firstOffset {@link #FORGOTTEN} of a duplicate whose offsets are not known any more
-     * @param lastOffset of such a duplicate, an offset that it ends at or before
-     * @param logAppendTimeMs the timestamp they were given, or -1 when they keep their own
-     * @param isDuplicate the batch had been appended before; the offsets are those of then
+     * The records are in the log, but possibly not synced: see {@code LogView.syncedOffset}.
+     * @param firstOffset {@link #FORGOTTEN} for a duplicate whose offsets are no longer known
+     * @param lastOffset for such a duplicate, an offset at or before which it ends
+     * @param logAppendTimeMs the timestamp assigned to the records, or -1 if they keep their own
+     * @param isDuplicate whether the batch was appended earlier; the offsets are then the original
+     * ones
      */
     record Appended(
             long firstOffset,
@@ -25,20 +25,19 @@ public sealed interface AppendResult {
         public static final long FORGOTTEN = -1;
     }
 
-    /** What may yet turn a refusal into an append. */
+    /** The event after which a rejected append may still succeed. */
     enum Awaited {
         NOTHING,
-        /** The coordinator confirms that the partition is a part of the producer's transaction. */
+        /** The coordinator confirms that the partition is part of the producer's transaction. */
         COORDINATOR,
-        /** What is registered by now is read. */
+        /** The broker catches up with the schema registry. */
         SCHEMAS
     }
 
     /**
      * Nothing was appended.
-     *
-     * @param records those at fault, where it is single ones
-     * @param awaited after what the same append may come again
+     * @param records the invalid records, if the rejection concerns individual ones
+     * @param awaited the event after which the append may be retried
      */
     record Refused(Rejected rejected, List<RecordFault> records, Awaited awaited)
             implements AppendResult {
@@ -51,12 +50,14 @@ public sealed interface AppendResult {
             this(rejected, List.of());
         }
 
-        /** Whether it would be the first batch of a transaction here. */
+        /** Whether the batch would start a transaction in this partition and needs confirmation. */
         public boolean isUnconfirmed() {
             return awaited == Awaited.COORDINATOR;
         }
 
-        /** Whether it has schemas that are not known here, or follows such a batch. */
+        /**
+         * Whether the batch has schemas that this broker does not know, or follows such a batch.
+         */
         public boolean isOfUnknownSchema() {
             return awaited == Awaited.SCHEMAS;
         }

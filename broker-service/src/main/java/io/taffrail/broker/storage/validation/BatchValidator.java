@@ -5,7 +5,7 @@ import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.broker.storage.RecordCheck.Verdict;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
@@ -18,13 +18,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says yes or no to a batch before a byte of it is written, down to every record, and packs it as
- * the topic wants it. It holds a decompression window, so one instance serves all the logs of a
- * loop.
+ * Validates a batch and each of its records before it is written, and recompresses it as the topic
+ * requires. It holds a decompression window, so one instance is shared by all logs of a loop.
  */
 public final class BatchValidator {
 
-    /** What a batch may unpack to; beyond it lies what only an attack would send. */
+    /** The maximum decompressed size of a batch; only an attack would exceed it. */
     private static final long DECOMPRESSED_BYTES_MAX = 256L << 20;
 
     private static final int RECORD_BYTES_MAX = 64 << 20;
@@ -60,10 +59,8 @@ public final class BatchValidator {
     }
 
     /**
-     * Judges the batch in the buffer, and gives it its time where the topic's type is
-     * LogAppendTime.
-     *
-     * @return null when it may be appended
+     * Validates the batch in the buffer, and sets its timestamp if the topic uses LogAppendTime.
+     * @return null if it may be appended
      */
     @Nullable Rejected validate(
             ByteBuffer batches, AppendOrigin origin, LogConfig config, long nowMs) {
@@ -72,7 +69,7 @@ public final class BatchValidator {
         int sizeBytes = batches.remaining();
         if (sizeBytes < BatchHeader.SIZE_BYTES) {
             return new Rejected(
-                    Rejection.CORRUPT_MESSAGE,
+                    ErrorCode.CORRUPT_MESSAGE,
                     sizeBytes
                             + " bytes is too short for a record batch, whose header alone has "
                             + BatchHeader.SIZE_BYTES);
@@ -95,7 +92,7 @@ public final class BatchValidator {
         if (header.batchLength() < BatchHeader.SIZE_BYTES - BatchHeader.PREFIX_BYTES
                 || header.batchLength() > sizeBytes - BatchHeader.PREFIX_BYTES) {
             return new Rejected(
-                    Rejection.CORRUPT_MESSAGE,
+                    ErrorCode.CORRUPT_MESSAGE,
                     "batch length "
                             + header.batchLength()
                             + " does not match the "
@@ -114,7 +111,7 @@ public final class BatchValidator {
         }
         if (!header.isCrcValid()) {
             return new Rejected(
-                    Rejection.CORRUPT_MESSAGE,
+                    ErrorCode.CORRUPT_MESSAGE,
                     "the batch does not match its checksum "
                             + Integer.toHexString(header.crc())
                             + ": it was corrupted in transit, send it again");
@@ -125,7 +122,7 @@ public final class BatchValidator {
     private @Nullable Rejected validateSize(int sizeBytes, LogConfig config) {
         if (sizeBytes > config.maxMessageBytes()) {
             return new Rejected(
-                    Rejection.MESSAGE_TOO_LARGE,
+                    ErrorCode.MESSAGE_TOO_LARGE,
                     "a batch of "
                             + sizeBytes
                             + " bytes exceeds max.message.bytes "
@@ -134,14 +131,14 @@ public final class BatchValidator {
         }
         if (config.isCompacted() && sizeBytes > heap.appendedBatchBytes()) {
             return new Rejected(
-                    Rejection.MESSAGE_TOO_LARGE,
+                    ErrorCode.MESSAGE_TOO_LARGE,
                     ("a batch of %d bytes exceeds the %d bytes that this broker can compact in its heap: increase"
                                     + " TAFFRAIL_HEAP, or send smaller batches")
                             .formatted(sizeBytes, heap.appendedBatchBytes()));
         }
         if (sizeBytes > config.segmentBytes()) {
             return new Rejected(
-                    Rejection.RECORD_LIST_TOO_LARGE,
+                    ErrorCode.RECORD_LIST_TOO_LARGE,
                     "a batch of "
                             + sizeBytes
                             + " bytes exceeds segment.bytes "
@@ -166,7 +163,7 @@ public final class BatchValidator {
         }
         if (header.isLogAppendTime()) {
             return new Rejected(
-                    Rejection.INVALID_TIMESTAMP,
+                    ErrorCode.INVALID_TIMESTAMP,
                     "producers cannot set the timestamp type LogAppendTime; the broker sets it");
         }
         if (header.hasDeleteHorizon()) {
@@ -189,7 +186,7 @@ public final class BatchValidator {
         }
         if (Compression.forId(header.compressionId()) == null) {
             return new Rejected(
-                    Rejection.UNSUPPORTED_COMPRESSION_TYPE,
+                    ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
                     "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
         return null;
@@ -199,7 +196,7 @@ public final class BatchValidator {
             ByteBuffer batches, int position, AppendOrigin origin, LogConfig config, long nowMs) {
         RecordCheck check = origin.isUnchecked() ? config.recordCheck() : null;
         boolean needsKey = config.isCompacted() && !header.isControl();
-        // Subtracting keeps an extreme bound from overflowing.
+        // Avoids overflow with extreme limits.
         long oldest =
                 config.timestampBeforeMaxMs() == Long.MAX_VALUE
                         ? Long.MIN_VALUE
@@ -236,7 +233,7 @@ public final class BatchValidator {
         } catch (CorruptBatchException e) {
             faults = null;
             return new Rejected(
-                    e.isTooLarge() ? Rejection.MESSAGE_TOO_LARGE : Rejection.INVALID_RECORD,
+                    e.isTooLarge() ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.INVALID_RECORD,
                     String.valueOf(e.getMessage()));
         }
         if (faults != null) {
@@ -253,7 +250,7 @@ public final class BatchValidator {
         }
     }
 
-    /** Whether the batch that was judged last may pass when more is known. */
+    /** Whether the last validated batch may be accepted once more schemas are known. */
     boolean mayPass() {
         RecordFaults known = faults;
         return known != null && known.mayPass();
@@ -268,7 +265,7 @@ public final class BatchValidator {
         return known;
     }
 
-    /** The records for which the batch that was judged last was refused, if it was for any. */
+    /** The records for which the last validated batch was rejected, if any. */
     List<RecordFault> recordFaults() {
         RecordFaults known = faults;
         return known == null ? List.of() : known.named();
@@ -280,7 +277,7 @@ public final class BatchValidator {
             maxTimestamp = nowMs;
             maxTimestampDelta = 0;
         } else {
-            // Look-ups by time trust this field, so it is made true.
+            // Lookups by timestamp rely on this field, so correct it.
             if (header.maxTimestamp() != maxSeen) {
                 header.maxTimestamp(maxSeen);
             }
@@ -290,10 +287,9 @@ public final class BatchValidator {
     }
 
     /**
-     * The batch that was validated last, packed as the topic wants it. What a coordinator marks a
-     * transaction with stays as it is.
-     *
-     * @return null when so packed it is larger than the topic takes
+     * The last validated batch, compressed as the topic requires. Transaction markers are
+     * unchanged.
+     * @return null if the recompressed batch exceeds the topic's limit
      */
     public @Nullable ByteBuffer asStored(ByteBuffer batch, LogConfig config) {
         StoredCompression wanted = config.compression();
@@ -312,10 +308,10 @@ public final class BatchValidator {
         }
     }
 
-    /** Why {@link #asStored} has given nothing. */
+    /** The rejection for a null result of {@link #asStored}. */
     public Rejected tooLargeAsStored(LogConfig config) {
         return new Rejected(
-                Rejection.MESSAGE_TOO_LARGE,
+                ErrorCode.MESSAGE_TOO_LARGE,
                 "after recompression to the topic's compression.type, the batch exceeds max.message.bytes "
                         + config.maxMessageBytes()
                         + " or segment.bytes "
@@ -338,12 +334,12 @@ public final class BatchValidator {
         return maxTimestamp;
     }
 
-    /** The offset delta of the record that carries it. */
+    /** The offset delta of the record with that timestamp. */
     public int maxTimestampDelta() {
         return maxTimestampDelta;
     }
 
     private static Rejected invalid(String message) {
-        return new Rejected(Rejection.INVALID_RECORD, message);
+        return new Rejected(ErrorCode.INVALID_RECORD, message);
     }
 }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
  */
 public final class DelayedProducers {
 
-    /** It only has to outlast the batches that are in flight. */
+    /** Entries only have to outlast the batches that are in flight. */
     private static final int REMEMBERED_MAX = 4_096;
 
     private record Producer(Object log, long id, short epoch) {}

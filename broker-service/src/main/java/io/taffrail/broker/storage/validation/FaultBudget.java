@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the heap that the descriptions of many rejected batches take together. They can be far
- * larger than the batches. Any thread.
+ * Limits the total heap used by the error descriptions of many rejected batches, which can be far
+ * larger than the batches. Thread-safe.
  */
 public final class FaultBudget {
 

@@ -3,21 +3,21 @@ package io.taffrail.broker.storage.validation;
 import io.taffrail.broker.storage.RecordCheck;
 import io.taffrail.broker.storage.RecordCheck.Verdict;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchReader;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The records at fault of one batch. All are named, so that a client can send the others again;
- * only the first are described, because a small packed batch can hold millions.
+ * The invalid records of one batch. All are listed, so that a client can resend the others. Only
+ * the first are described, because a small compressed batch can hold millions.
  */
 final class RecordFaults {
 
     private static final int DESCRIBED_MAX = 100;
     private static final int TOLD_MAX = 3;
 
-    /** A producer that sends the others again learns of the next ones then. */
+    /** A producer learns of additional invalid records when it resends the rest. */
     private static final int NAMED_MAX = 100_000;
 
     private final List<RecordFault> named = new ArrayList<>();
@@ -44,14 +44,14 @@ final class RecordFaults {
     }
 
     /**
-     * @param verdict of the check, which is at fault with the record that the reader is at
+     * @param verdict the check's result for the reader's current record
      */
     void addMisfit(int index, RecordCheck check, Verdict verdict, BatchReader record) {
         isFinal |= verdict == Verdict.MISFIT;
         add(index, named.size() < DESCRIBED_MAX ? check.objection(record) : "");
     }
 
-    /** Whether all of them refer to what is not known here, and may exist by now. */
+    /** Whether all invalid records only refer to something that is unknown here but may exist. */
     boolean mayPass() {
         return !isFinal;
     }
@@ -69,7 +69,10 @@ final class RecordFaults {
         return List.copyOf(named);
     }
 
-    /** One reason for the batch, which Kafka's clients expect to be the time where that is one. */
+    /**
+     * One error for the whole batch. Kafka's clients expect INVALID_TIMESTAMP if any timestamp is
+     * invalid.
+     */
     Rejected rejected() {
         var message = new StringBuilder();
         if (count > 1) {
@@ -80,7 +83,7 @@ final class RecordFaults {
         }
         message.append(count > TOLD_MAX ? "; …" : "");
         return new Rejected(
-                isOfTime ? Rejection.INVALID_TIMESTAMP : Rejection.INVALID_RECORD,
+                isOfTime ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_RECORD,
                 message.toString());
     }
 }

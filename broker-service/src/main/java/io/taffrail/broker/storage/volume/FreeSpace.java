@@ -48,7 +48,7 @@ public final class FreeSpace {
     private final long scarceBelowBytes;
     private final long withheldBytes;
 
-    /** What may be written before the disk is measured again. */
+    /** The bytes that may be written before the disk is measured again. */
     private final AtomicLong budgetBytes = new AtomicLong();
 
     private final AtomicBoolean isLow = new AtomicBoolean();
@@ -89,7 +89,7 @@ public final class FreeSpace {
         isOnReserve |= other.isOnReserve;
     }
 
-    /** The directory has gone offline. */
+    /** Removes a directory that has gone offline. */
     public void remove(Path directory) {
         reserves.remove(directory);
     }
@@ -172,7 +172,10 @@ public final class FreeSpace {
         measure();
     }
 
-    /** An operation found the disk full. Returns whether space was released for a retry. */
+    /**
+     * Called when an operation has failed on a full disk. Returns whether space was released for a
+     * retry.
+     */
     boolean release(Share share) throws IOException {
         return release(share, "a write found no space");
     }

@@ -8,9 +8,9 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * The disk as one log sees it. Compactions, repairs and readers may outlive the log, and a topic
- * that is created again uses the same paths. So after {@link #close} no file is opened, created,
- * renamed or deleted through this. Any thread.
+ * One log's access to the disk. Compactions, repairs and readers may outlive the log, and a
+ * recreated topic uses the same paths. After {@link #close}, therefore, no file can be opened,
+ * created, renamed or deleted through this object. Thread-safe.
  */
 public final class LogDisk extends ForwardingDisk {
     private final Volume volume;

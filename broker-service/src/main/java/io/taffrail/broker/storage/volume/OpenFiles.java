@@ -17,7 +17,7 @@ public final class OpenFiles {
     private static final int FILES_MIN = 16;
     private static final int FILES_MAX = 65_536;
 
-    /** How many files are passed over in search of one that is neither recent nor unsynced. */
+    /** The maximum number of files skipped in search of one that is neither recent nor unsynced. */
     private static final int SKIPPED_MAX = 64;
 
     /** An open file that reopens itself when it is next used. */
@@ -65,7 +65,7 @@ public final class OpenFiles {
         shrinkTo(capacity - 1);
     }
 
-    /** The process has no descriptor left. Returns whether a file was closed. */
+    /** Called when the process is out of file descriptors. Returns whether a file was closed. */
     boolean shrink() {
         int before = count();
         shrinkTo(Math.max(0, before - FILES_MIN));

@@ -45,7 +45,10 @@ public final class Volume extends ForwardingDisk {
         }
     }
 
-    /** Restores the reserve, and notices what other programs did. Call it periodically. */
+    /**
+     * Restores the reserve, and detects space changes caused by other programs. Call it
+     * periodically.
+     */
     public void refreshSpace() throws IOException {
         space.refresh(root);
     }
@@ -99,7 +102,8 @@ public final class Volume extends ForwardingDisk {
     }
 
     /**
-     * A write to such a file found the disk full. Makes room for the retry of an internal topic.
+     * Called when a write to a record file has failed on a full disk. Frees space for an internal
+     * topic's retry.
      */
     public void onRecordsRejected() throws IOException {
         space.release(Share.HALF);

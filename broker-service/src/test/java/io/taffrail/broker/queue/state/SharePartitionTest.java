@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.queue.state.Acknowledgement.Type;
 import io.taffrail.broker.queue.state.Acquisition.Range;
 import io.taffrail.broker.storage.LeaderEpochs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.Holding;
 import io.taffrail.protocol.wire.WorkerSession;
@@ -97,7 +97,7 @@ class SharePartitionTest {
         assertThat(
                         state.acknowledge("a", List.of(new Acknowledgement(0, 1, Type.ACCEPT)), 0)
                                 .reason())
-                .isEqualTo(Rejection.INVALID_RECORD_STATE);
+                .isEqualTo(ErrorCode.INVALID_RECORD_STATE);
         assertThat(state.tracked()).isEqualTo(2);
     }
 

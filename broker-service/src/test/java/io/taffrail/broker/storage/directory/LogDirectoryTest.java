@@ -63,7 +63,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aCleanStopIsRememberedWithRecordsAndHighWatermark() throws IOException {
+    void aCleanShutdownIsRecordedWithRecordsAndHighWatermark() throws IOException {
         LogDirectory first = open();
         append(openLog(first), 3);
         first.closeLog(ORDERS);
@@ -87,7 +87,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aStopInOrderBeforeALogWasCheckedIsNotACleanOne() throws IOException {
+    void aGracefulStopBeforeALogWasRecoveredIsNotACleanShutdown() throws IOException {
         LogDirectory crashed = open();
         append(openLog(crashed), 3);
         crashed.close(name -> -1);
@@ -107,7 +107,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aDirectoryIsUsedOnceAndByItsOwnNode() throws IOException {
+    void aDirectoryIsLockedAndBelongsToOneNodeAndCluster() throws IOException {
         LogDirectory held = open();
         assertThatThrownBy(this::open).hasMessageContaining("locked by another node");
         held.close(name -> -1);
@@ -122,7 +122,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aDirectoryOfANewerVersionIsLeftToThatVersion() throws IOException {
+    void aDirectoryOfANewerVersionIsLeftUntouched() throws IOException {
         open().close(name -> -1);
         Path identity = root.resolve("meta.properties");
         Files.writeString(identity, Files.readString(identity).replace("version=1", "version=2"));
@@ -133,7 +133,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aDirectoryKeepsItsIdUntilItIsWipedAndThenHasAnother() throws IOException {
+    void aDirectoryKeepsItsIdUntilItIsWiped() throws IOException {
         LogDirectory first = open();
         first.close(name -> -1);
         LogDirectory second = open();
@@ -147,7 +147,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aTopicMadeAgainUnderItsNameDoesNotGetTheOldRecords() throws IOException {
+    void aRecreatedTopicDoesNotGetTheOldRecords() throws IOException {
         LogDirectory directory = open();
         append(openLog(directory), 3);
         directory.closeLog(ORDERS);
@@ -182,7 +182,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void groupCommitMakesEverythingDurableWithoutWaitingOnTheLoop() throws Exception {
+    void groupCommitMakesEverythingDurableWithoutBlockingTheLoop() throws Exception {
         var failure = new AtomicReference<Throwable>();
         var loop = new ThreadLoop("log", 1000, Clock.system(), failure::set);
         LogDirectory directory = open();
@@ -247,7 +247,7 @@ class LogDirectoryTest {
         loop.close();
     }
 
-    /** What is appended while the disk is at work needs another sync. */
+    /** Records appended during a sync need another sync. */
     private static void requestUntilClean(GroupCommit commit, PartitionLog log, Loop loop) {
         commit.request(log, loop, () -> requestUntilClean(commit, log, loop));
     }
@@ -258,7 +258,7 @@ class LogDirectoryTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    void aBugMetWhileSyncingIsToldToTheLoop(Throwable bug) throws Exception {
+    void anUnexpectedExceptionDuringASyncIsReportedToTheLoop(Throwable bug) throws Exception {
         var failures = new LinkedBlockingQueue<Throwable>();
         var loop = new ThreadLoop("log", 1000, Clock.system(), failures::add);
         LogDirectory directory = open();
@@ -287,7 +287,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void everySyncThatWasBegunIsDoneBeforeTheThreadEnds() throws Exception {
+    void everyStartedSyncCompletesBeforeTheThreadExits() throws Exception {
         var failure = new AtomicReference<Throwable>();
         var loop = new ThreadLoop("logs", 1000, Clock.system(), failure::set);
         LogDirectory directory = open();
@@ -324,7 +324,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aSyncThatIsAskedForWhileTheThreadEndsIsDoneOrNeverBegun() throws Exception {
+    void aSyncRequestedDuringShutdownCompletesOrNeverStarts() throws Exception {
         var failure = new AtomicReference<Throwable>();
         var loop = new ThreadLoop("logs", 1000, Clock.system(), failure::set);
         LogDirectory directory = open();
@@ -364,7 +364,7 @@ class LogDirectoryTest {
     }
 
     @Test
-    void aLogThatCouldNotBeClosedIsCheckedByTheNextStart() throws IOException {
+    void aLogThatCouldNotBeClosedIsRecoveredAtTheNextStart() throws IOException {
         var disk = new WatchedDisk();
         LogDirectory first = open(disk);
         append(openLog(first), 3);

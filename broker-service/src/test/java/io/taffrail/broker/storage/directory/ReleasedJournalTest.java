@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The archive is the log directory of a killed ff80b41 node. Each of its two segments was then cut
- * to its first record, as a power loss would leave it, so the other three are only in the journal.
+ * The archive is the log directory of a killed ff80b41 node. Each of its two segments was then
+ * truncated to its first record, as a power loss would leave it, so the other three records are
+ * only in the journal.
  */
 class ReleasedJournalTest {
 

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker with thousands of idle logs must stop within seconds: those cost it no write. */
+/**
+ * Closing an idle log requires no write, so that a broker with thousands of them stops within
+ * seconds.
+ */
 class UntouchedLogTest {
 
     @TempDir Path directory;
@@ -34,7 +37,7 @@ class UntouchedLogTest {
     }
 
     @Test
-    void aLogThatNobodyTouchedIsClosedWithoutAWrite() throws IOException {
+    void anUntouchedLogIsClosedWithoutAWrite() throws IOException {
         at.openOn(disk, true);
         disk.forgetChanges();
         at.log.close();
@@ -42,7 +45,7 @@ class UntouchedLogTest {
     }
 
     @Test
-    void neitherIsOneWrittenThatWasOnlyRead() throws IOException {
+    void aLogThatWasOnlyReadIsClosedWithoutAWrite() throws IOException {
         at.openOn(disk, true);
         assertThat(at.readAll()).hasSize(20);
         assertThat(at.log.view().lookupByTimestamp(NOW_MS)).isNotNull();
@@ -74,7 +77,7 @@ class UntouchedLogTest {
     }
 
     @Test
-    void aLogThatHadToBeCheckedIsMadeDurableThoughNobodyTouchedIt() throws IOException {
+    void aRecoveredLogIsMadeDurableEvenIfUntouched() throws IOException {
         at.openOn(disk, false);
         disk.forgetChanges();
         at.log.close();

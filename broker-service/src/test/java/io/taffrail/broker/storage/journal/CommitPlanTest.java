@@ -35,7 +35,7 @@ class CommitPlanTest {
     }
 
     @Test
-    void aLogWithMoreThanATailIsSyncedByItself() {
+    void aLogWithMoreThanATailIsSyncedDirectly() {
         assertThat(plan.isForJournal(task(null))).isFalse();
     }
 
@@ -52,7 +52,7 @@ class CommitPlanTest {
     }
 
     @Test
-    void moreThanAFrameTakesIsSeveralFrames() {
+    void writesThatExceedAFrameAreSplitIntoSeveralFrames() {
         List<SyncTask> waiting =
                 IntStream.range(0, 10).mapToObj(_ -> tail(ROOM_BYTES / 5)).toList();
 

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What readers of committed records see, through rolls, cuts, clean stops and crashes, against a
- * list of what was written.
+ * Compares what {@code read_committed} consumers see with a list of the written batches, across
+ * rolls, truncations, clean shutdowns and crashes.
  */
 class AbortedIndexTest {
 
@@ -36,8 +36,8 @@ class AbortedIndexTest {
     @TempDir Path directory;
 
     /**
-     * @param producerId -1 for a batch outside of transactions
-     * @param outcome null of a batch with records, else whether the marker commits
+     * @param producerId -1 for a non-transactional batch
+     * @param outcome null for a batch with records, otherwise whether the marker commits
      */
     private record Written(long baseOffset, long lastOffset, long producerId, Boolean outcome) {}
 
@@ -45,7 +45,7 @@ class AbortedIndexTest {
     private final Map<Long, Integer> sequences = new HashMap<>();
 
     @Test
-    void aLogWithoutAbortedTransactionsHasNoIndexOfThem() throws IOException {
+    void aLogWithoutAbortedTransactionsHasNoTransactionIndex() throws IOException {
         var at = new LogFixture(directory.resolve("orders-0"));
         at.open();
         at.appendConfirmed(transactional(1, 0, 0, 1));
@@ -56,7 +56,7 @@ class AbortedIndexTest {
     }
 
     @Test
-    void aLongTransactionIsFoundThoughManyHaveEndedSince() throws IOException {
+    void aLongTransactionIsFoundAfterManyLaterOnesHaveEnded() throws IOException {
         var at = new LogFixture(directory.resolve("orders-0"));
         at.config = LogConfig.DEFAULT.withSegmentBytes(2_000);
         at.open();
@@ -78,7 +78,7 @@ class AbortedIndexTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void readersSeeWhatWasCommitted(long pinned) throws IOException {
+    void readersSeeOnlyCommittedRecords(long pinned) throws IOException {
         long seed = Long.getLong("seed", pinned);
         var random = new Random(seed);
         var at = new LogFixture(directory.resolve("orders-" + seed));
@@ -157,7 +157,7 @@ class AbortedIndexTest {
         }
     }
 
-    /** Nothing of an index is on the disk for certain before its segment is closed and synced. */
+    /** No part of an index is guaranteed to be on disk until its segment is closed and synced. */
     private static void spoilNewestIndex(LogFixture at, Random random) throws IOException {
         try (var names = Files.list(at.directory)) {
             Path newest =
@@ -174,7 +174,7 @@ class AbortedIndexTest {
         }
     }
 
-    /** By walking through all that was written. */
+    /** Computed by scanning all written batches. */
     private List<Long> committedFrom(long offset) {
         List<Long> shown = new ArrayList<>();
         Map<Long, List<Written>> open = new HashMap<>();

@@ -79,7 +79,7 @@ class BackgroundWorkTest {
     }
 
     @Test
-    void aClosedLogBeginsNoSync() throws IOException {
+    void aClosedLogStartsNoSync() throws IOException {
         at.append(batch(1));
         log.closeFiles();
 
@@ -87,12 +87,12 @@ class BackgroundWorkTest {
     }
 
     @Test
-    void aCompactionEndsWithThePolicy() throws IOException {
+    void aPolicyChangeCancelsACompaction() throws IOException {
         assertCancelledBy(at.config.change().isCompacted(false).isDeleted(true).done());
     }
 
     @Test
-    void aCompactionEndsWhenRecordsAreProtectedForLonger() throws IOException {
+    void aLongerCompactionLagCancelsACompaction() throws IOException {
         assertCancelledBy(
                 at.config
                         .change()
@@ -114,7 +114,7 @@ class BackgroundWorkTest {
     }
 
     @Test
-    void otherSettingsDoNotEndACompaction() throws IOException {
+    void otherSettingsDoNotCancelACompaction() throws IOException {
         LogCompaction compaction = begin(log, LIMITS, NOW_MS);
         log.configure(at.config.withIndexIntervalBytes(77));
 
@@ -124,7 +124,7 @@ class BackgroundWorkTest {
     }
 
     @Test
-    void retentionLeavesASyncItsFiles() throws IOException {
+    void retentionKeepsTheFilesOfARunningSync() throws IOException {
         at.append(batch(1));
         at.append(batch(1));
         SyncTask task = log.beginSync();
@@ -139,7 +139,7 @@ class BackgroundWorkTest {
     }
 
     @Test
-    void retentionLeavesACompactionItsFiles() throws IOException {
+    void retentionKeepsTheFilesOfARunningCompaction() throws IOException {
         LogCompaction compaction = begin(log, LIMITS, NOW_MS);
 
         expireAll();
@@ -150,7 +150,7 @@ class BackgroundWorkTest {
     }
 
     @Test
-    void retentionLeavesAResponseItsFileForAWhile() throws IOException {
+    void retentionKeepsTheFileOfAResponseForAWhile() throws IOException {
         var slice = (LogSlice) log.view().read(0, 100, 6, true);
 
         expireAll();

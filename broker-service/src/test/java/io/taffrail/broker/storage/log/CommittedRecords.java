@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 
-/** Reads a log as Kafka's consumers do that want committed records alone. */
+/** Reads a log as a {@code read_committed} consumer does. */
 final class CommittedRecords {
 
     private CommittedRecords() {}
 
-    /** The base offsets of the batches with records that are shown from an offset on. */
+    /** The base offsets of the visible data batches, starting at an offset. */
     static List<Long> from(LogView view, long startOffset, int fetchBytes) throws IOException {
         long firstOpen = view.firstOpenTransactionOffset();
         long stable = firstOpen < 0 ? view.endOffset() : Math.min(firstOpen, view.endOffset());

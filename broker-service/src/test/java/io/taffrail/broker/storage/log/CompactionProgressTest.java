@@ -25,7 +25,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every record is compacted in the end, and segments roll no more often than that needs. */
+/** Every record is eventually compacted, and segments roll no more often than that requires. */
 class CompactionProgressTest {
 
     private static final long LAG_MS = 90_000;
@@ -121,7 +121,7 @@ class CompactionProgressTest {
     }
 
     @Test
-    void aStoredBatchThatDoesNotFitTheHeapFailsOnlyTheCompaction() throws IOException {
+    void aStoredBatchThatExceedsTheHeapFailsOnlyTheCompaction() throws IOException {
         PartitionLog log = open(CONFIG).log;
         put(log, "a=" + "x".repeat(30_000));
         put(log, "a=1");

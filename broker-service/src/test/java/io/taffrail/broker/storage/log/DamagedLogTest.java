@@ -29,11 +29,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damage that is not repaired yet costs no other record, and reveals no aborted one. */
+/** Unrepaired damage loses no other record, and exposes no aborted one. */
 class DamagedLogTest {
     private static final TransactionMarker ABORT = new TransactionMarker(false, 0);
 
-    /** From the end of a marker to the low byte of its type. */
+    /** The distance from the end of a marker to the low byte of its type. */
     private static final int MARKER_TYPE_FROM_END = 9;
 
     @TempDir Path root;
@@ -109,7 +109,7 @@ class DamagedLogTest {
     }
 
     @Test
-    void aRepairCancelsTheCompactionThatLookedPastTheDamage() throws IOException {
+    void aRepairCancelsACompactionThatSkippedTheDamage() throws IOException {
         at.config = at.config.change().isCompacted(true).done();
         fillUntilRolled();
         ByteBuffer intact = fetch(at.log, 1);
@@ -156,7 +156,7 @@ class DamagedLogTest {
     }
 
     @Test
-    void aLogThatIsCompactedInPartKeepsTheAbortOfItsFirstBatch() throws IOException {
+    void aPartlyCompactedLogKeepsTheAbortOfItsFirstBatch() throws IOException {
         at.appendConfirmed(transactional(1, 0, 0, 2));
         at.mark(1, 0, ABORT);
         at.log.closeFiles();

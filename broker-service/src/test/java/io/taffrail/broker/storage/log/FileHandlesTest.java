@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker has thousands of logs and a bound on its handles: what ends gives them back. */
+/**
+ * A broker has thousands of logs and a limit on file handles, so closed logs and deleted segments
+ * must release theirs.
+ */
 class FileHandlesTest {
 
     private static final int BATCHES = 20;
@@ -45,14 +48,14 @@ class FileHandlesTest {
     }
 
     @Test
-    void aLogThatIsLeftAsACrashWouldLeaveItHoldsNoHandleEither() throws IOException {
+    void aLogThatIsClosedUncleanlyHoldsNoHandle() throws IOException {
         fill();
         at.log.closeFiles();
         assertThat(disk.openFiles()).isEmpty();
     }
 
     @Test
-    void aSegmentThatRetentionDeletesGivesItsHandlesBackWithItsFiles() throws IOException {
+    void aSegmentThatRetentionDeletesReleasesItsHandlesWithItsFiles() throws IOException {
         fill();
         at.log.configure(at.config.withRetention(-1, 1500));
         at.log.maintain(BATCHES, Long.MAX_VALUE, NOW_MS);
@@ -70,7 +73,7 @@ class FileHandlesTest {
     }
 
     @Test
-    void aLogThatIsClosedBeforeItsDeletedSegmentsAreGoneClosesTheirsToo() throws IOException {
+    void closingALogAlsoClosesSegmentsThatAwaitDeletion() throws IOException {
         fill();
         at.log.configure(at.config.withRetention(-1, 1500));
         at.log.maintain(BATCHES, Long.MAX_VALUE, NOW_MS);
@@ -80,7 +83,7 @@ class FileHandlesTest {
     }
 
     @Test
-    void aLogThatBeginsAnewGivesUpTheHandlesOfTheOldOneInTheEnd() throws IOException {
+    void aFullyTruncatedLogEventuallyReleasesItsOldHandles() throws IOException {
         fill();
         at.log.truncateFullyAndStartAt(1000, NOW_MS);
         at.log.maintain(1000, Long.MAX_VALUE, NOW_MS + at.config.fileDeleteDelayMs());

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every file beside the segments can be lost, truncated or damaged while the broker is down. */
+/** Any file other than the segments can be lost, truncated or damaged while the broker is down. */
 class IndexRebuildTest {
 
     private static final TransactionMarker ABORT = new TransactionMarker(false, 0);
@@ -80,7 +80,7 @@ class IndexRebuildTest {
         ".snapshot, delete, true",
         ".snapshot, keep 20, false",
     })
-    void readersSeeTheSameAndTheFilesReturn(String suffix, String fault, boolean isClean)
+    void readersSeeTheSameRecordsAndTheFilesAreRebuilt(String suffix, String fault, boolean isClean)
             throws IOException {
         Map<String, String> before = abortedIndexes();
         for (String name : Disk.real().list(at.directory)) {

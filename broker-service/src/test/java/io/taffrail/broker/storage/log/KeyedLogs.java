@@ -34,7 +34,9 @@ public final class KeyedLogs {
 
     public static final CompactionLimits LIMITS = new CompactionLimits(1 << 16, 0.9, 4096);
 
-    /** Every batch is a segment of its own, everything is due, and tombstones do not wait. */
+    /**
+     * Every batch gets its own segment, compaction is always due, and tombstones are not retained.
+     */
     public static final LogConfig CONFIG =
             LogConfig.DEFAULT
                     .change()
@@ -73,7 +75,7 @@ public final class KeyedLogs {
         }
     }
 
-    /** Null when none is due. */
+    /** Returns null if no compaction is due. */
     public static LogCompaction begin(PartitionLog log, CompactionLimits limits, long nowMs)
             throws IOException {
         DirtyPart dirty = log.compactions().due(log.view().endOffset(), nowMs);

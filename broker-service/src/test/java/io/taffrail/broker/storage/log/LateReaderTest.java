@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody who began to read before retention took a segment that nobody had opened yet. */
+/** A reader that started before retention deleted a segment whose file was not open yet. */
 class LateReaderTest {
 
     private static final int RECORDS = 20;
@@ -46,7 +46,7 @@ class LateReaderTest {
     }
 
     @Test
-    void readsOnWhereItIs() throws IOException {
+    void theReaderContinuesInTheDeletedSegment() throws IOException {
         var slice = (LogSlice) before.read(0, 1_000, RECORDS, true);
 
         var bytes = ByteBuffer.allocate(slice.sizeInBytes());
@@ -57,7 +57,7 @@ class LateReaderTest {
     }
 
     @Test
-    void isToldThatTheFileIsGoneOnceItIsDeletedAndLeavesNothingBehind() throws IOException {
+    void theReaderFailsOnceTheFileIsDeletedAndLeavesNoFileBehind() throws IOException {
         long later = LogFixture.NOW_MS + at.config.fileDeleteDelayMs() + 1;
         at.log.maintain(RECORDS, Long.MAX_VALUE, later);
 

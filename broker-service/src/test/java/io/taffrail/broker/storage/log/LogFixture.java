@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A log in a directory of its own, and the few things that every test does with one. */
+/** A log in its own directory, with the operations that all tests use. */
 public final class LogFixture {
 
     public static final long NOW_MS = 1_700_000_000_000L;
@@ -68,12 +68,12 @@ public final class LogFixture {
 
                             @Override
                             public void lowerCleanOffset(long offset) {
-                                // No checkpoint has it.
+                                // The fixture has no checkpoint.
                             }
 
                             @Override
                             public void forgetLog() {
-                                // No journal has anything of it.
+                                // The fixture has no journal.
                             }
                         });
         log =
@@ -126,17 +126,17 @@ public final class LogFixture {
         return log.append(new AppendRequest(batch, AppendOrigin.CLIENT), leaderEpoch, NOW_MS);
     }
 
-    /** As a producer sends it whose coordinator knows that the partition is in the transaction. */
+    /** Appends a batch whose coordinator has confirmed that the partition is in the transaction. */
     AppendResult appendConfirmed(ByteBuffer batch) {
         return log.append(new AppendRequest(batch, AppendOrigin.CONFIRMED_CLIENT), 0, NOW_MS);
     }
 
-    /** As a coordinator ends a transaction in the first version of them: with the same epoch. */
+    /** Appends a marker of transaction version 1, which keeps the producer epoch. */
     AppendResult mark(long producerId, int epoch, TransactionMarker marker) {
         return mark(AppendOrigin.MARKER, producerId, epoch, marker);
     }
 
-    /** In the second version, with the epoch that the producer goes on with. */
+    /** Appends a marker of transaction version 2, with the producer's next epoch. */
     AppendResult markWithNextEpoch(long producerId, int epoch, TransactionMarker marker) {
         return mark(AppendOrigin.NEXT_EPOCH_MARKER, producerId, epoch, marker);
     }
@@ -156,7 +156,7 @@ public final class LogFixture {
         }
     }
 
-    /** The base offsets of the batches that a read gives. */
+    /** The base offsets of the batches that a read returns. */
     List<Long> read(long startOffset, int maxBytes, long upToOffset, boolean minOneBatch)
             throws IOException {
         var slice = (LogSlice) log.view().read(startOffset, maxBytes, upToOffset, minOneBatch);

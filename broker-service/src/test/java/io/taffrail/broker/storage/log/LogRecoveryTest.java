@@ -49,7 +49,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void recoveryCutsATornTail() throws IOException {
+    void recoveryTruncatesATornTail() throws IOException {
         fill(5);
         at.log.closeFiles();
         Path log = at.file(FIRST + ".log");
@@ -68,7 +68,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void damageBeforeTheRecoveryPointIsReportedAndNotCut() throws IOException {
+    void damageBeforeTheRecoveryPointIsReportedAndNotTruncated() throws IOException {
         fill(5);
         at.sync();
         at.log.closeFiles();
@@ -103,7 +103,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void anIndexThatRottedMakesReadsSlowAndNotWrong() throws IOException {
+    void aCorruptIndexMakesReadsSlowButNotWrong() throws IOException {
         fill(100);
         at.log.close();
         byte[] rot = Files.readAllBytes(at.file(FIRST + ".index"));
@@ -132,9 +132,9 @@ class LogRecoveryTest {
         assertThat(at.append(idempotent(9, 0, 5, 1))).isEqualTo(new Appended(5, 5, -1, 0, false));
     }
 
-    /** Otherwise the records before would be shown again, and nobody could tell their epochs. */
+    /** Otherwise the deleted records would reappear, and their epochs would be unknown. */
     @Test
-    void aStartThatOnlyTheEpochsHaveNotedCounts() throws IOException {
+    void aLogStartOffsetRecordedOnlyInTheEpochsIsApplied() throws IOException {
         at.append(LogFixture.batch(5), 3);
         at.append(LogFixture.batch(5), 4);
         at.sync();
@@ -149,11 +149,9 @@ class LogRecoveryTest {
         assertThat(at.log.view().endOffset()).isEqualTo(10);
     }
 
-    /**
-     * The checkpoint of the recovery point is older than the deletion, as it is after any crash.
-     */
+    /** The recovery point's checkpoint is older than the deletion, as after any crash. */
     @Test
-    void aProducerWhoseRecordsRetentionTookIsKnownAfterACrash() throws IOException {
+    void aProducerWhoseRecordsHaveExpiredIsKnownAfterACrash() throws IOException {
         at.append(idempotent(7, 0, 0, 5));
         for (int i = 0; i < 80; i++) {
             at.append(batch(1));

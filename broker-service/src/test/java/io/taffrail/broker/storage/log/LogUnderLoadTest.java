@@ -98,7 +98,7 @@ class LogUnderLoadTest {
     }
 
     @Test
-    void aReadReportsWhatIsAvailableBeyondItsLimitAndItsSegment() throws IOException {
+    void aReadReportsTheBytesAvailableBeyondItsLimitAndItsSegment() throws IOException {
         int size = batch(10).remaining();
         at.config = at.config.change().segmentBytes(3 * size).done();
         at.open();

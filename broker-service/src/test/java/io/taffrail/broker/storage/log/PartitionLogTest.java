@@ -16,7 +16,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,7 +38,7 @@ class PartitionLogTest {
         at.open();
     }
 
-    private static Rejection reasonOf(AppendResult result) {
+    private static ErrorCode reasonOf(AppendResult result) {
         return ((Refused) result).rejected().reason();
     }
 
@@ -54,7 +54,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void requestsOfOneTurnAreSettledEachForItself() {
+    void requestsOfOneLoopIterationSucceedOrFailIndependently() {
         ByteBuffer damaged = batch(1);
         damaged.put(70, (byte) ~damaged.get(70));
 
@@ -68,7 +68,7 @@ class PartitionLogTest {
                         NOW_MS);
 
         assertThat(results[0]).isEqualTo(new Appended(0, 1, -1, 0, false));
-        assertThat(reasonOf(results[1])).isEqualTo(Rejection.CORRUPT_MESSAGE);
+        assertThat(reasonOf(results[1])).isEqualTo(ErrorCode.CORRUPT_MESSAGE);
         assertThat(results[2]).isEqualTo(new Appended(2, 4, -1, 0, false));
     }
 
@@ -83,7 +83,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aReadNeverReachesItsOffsetBound() throws IOException {
+    void aReadStopsBeforeItsOffsetLimit() throws IOException {
         for (int i = 0; i < 100; i++) {
             at.append(batch(3));
         }
@@ -94,7 +94,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aReadGivesWholeBatchesWithinItsBytesAndOneIfAsked() throws IOException {
+    void aReadReturnsWholeBatchesWithinItsByteLimitAndAtLeastOneIfRequested() throws IOException {
         int batchBytes = batch(1).limit();
         for (int i = 0; i < 200; i++) {
             at.append(batch(1));
@@ -119,7 +119,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void anOldViewDoesNotSeeWhatCameAfterIt() throws IOException {
+    void anOldViewDoesNotSeeLaterAppends() throws IOException {
         at.append(batch(2));
         LogView old = at.log.view();
         at.append(batch(2));
@@ -130,7 +130,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void segmentsRollBeforeTheyGrowOverTheirSizeAndReadsGoOnAcrossThem() throws IOException {
+    void segmentsRollBeforeTheyExceedTheirSizeAndReadsContinueAcrossThem() throws IOException {
         at.log.configure(LogConfig.DEFAULT.withSegmentBytes(1000));
         for (int i = 0; i < 20; i++) {
             at.append(batch(1));
@@ -169,7 +169,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aCutDuringASyncIsNotCountedAsSynced() throws IOException {
+    void aTruncationDuringASyncIsNotCountedAsSynced() throws IOException {
         at.append(batch(2));
         at.append(batch(2));
         SyncTask task = at.log.beginSync();
@@ -182,7 +182,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aRetriedBatchGetsItsOldOffsetsUpToFiveBack() {
+    void aRetryOfOneOfTheLastFiveBatchesGetsItsOriginalOffsets() {
         for (int i = 0; i < 6; i++) {
             at.append(idempotent(7, 0, i * 2, 2));
         }
@@ -196,35 +196,35 @@ class PartitionLogTest {
     }
 
     @Test
-    void whatIsOlderThanTheFirstBatchThatTheLogKnowsMayBeMissing() {
+    void aSequenceBeforeTheFirstKnownBatchIsNotTreatedAsADuplicate() {
         for (int i = 0; i < 6; i++) {
             at.append(idempotent(7, 0, 100 + i * 2, 2));
         }
 
         assertThat(reasonOf(at.append(idempotent(7, 0, 98, 2))))
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(reasonOf(at.append(idempotent(7, 0, 99, 2))))
                 .as("only the second of its records is there")
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(reasonOf(at.append(idempotent(7, 0, 101, 2))))
                 .as("its second record is among those of the five, in another batch")
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(reasonOf(at.append(idempotent(7, 0, 114, 2))))
                 .as("two records are missing before it")
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(at.append(idempotent(7, 0, 100, 2)))
                 .isEqualTo(new Appended(Appended.FORGOTTEN, 1, -1, 0, true));
     }
 
     @Test
-    void aNewEpochHasNothingOfTheOneBefore() {
+    void aNewProducerEpochDoesNotInheritThePreviousState() {
         for (int i = 0; i < 7; i++) {
             at.append(idempotent(7, 0, i, 1));
         }
         at.append(idempotent(7, 1, 0, 1));
 
         assertThat(reasonOf(at.append(idempotent(7, 1, 3, 1))))
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
     }
 
     @Test
@@ -232,11 +232,11 @@ class PartitionLogTest {
         at.append(idempotent(7, 1, 0, 1));
 
         assertThat(reasonOf(at.append(idempotent(7, 1, 2, 1))))
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(reasonOf(at.append(idempotent(7, 0, 1, 1))))
-                .isEqualTo(Rejection.INVALID_PRODUCER_EPOCH);
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
         assertThat(reasonOf(at.append(idempotent(7, 2, 1, 1))))
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(at.append(idempotent(7, 2, 0, 1))).isEqualTo(new Appended(1, 1, -1, 0, false));
     }
 
@@ -257,13 +257,13 @@ class PartitionLogTest {
                                         new AppendRequest(batch, AppendOrigin.COORDINATOR),
                                         5,
                                         NOW_MS)))
-                .isEqualTo(Rejection.FENCED_LEADER_EPOCH);
+                .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
         assertThat(at.log.append(new AppendRequest(batch, AppendOrigin.COORDINATOR), 4, NOW_MS))
                 .isInstanceOf(Appended.class);
     }
 
     @Test
-    void aFollowerTakesBatchesAsTheyAreAndLeavesACutOffOne() throws IOException {
+    void aFollowerAppendsBatchesUnchangedAndSkipsAPartialOne() throws IOException {
         var leader = new LogFixture(directory.resolve("leader-0"));
         leader.open();
         leader.append(batch(3), 4);
@@ -277,7 +277,7 @@ class PartitionLogTest {
                 .isEqualTo(new Appended(0, 2, -1, 0, false));
         assertThat(at.log.view().leaderEpochs().latest()).isEqualTo(4);
         assertThat(reasonOf(at.log.appendAsFollower(bytes, NOW_MS)))
-                .isEqualTo(Rejection.OFFSET_OUT_OF_RANGE);
+                .isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE);
     }
 
     @Test
@@ -297,7 +297,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void anEpochThatBroughtNoRecordIsForgottenWhenTheLogIsCutWhereItEnds() throws IOException {
+    void anEmptyEpochIsRemovedWhenTheLogIsTruncatedToItsEnd() throws IOException {
         at.append(batch(3), 1);
         at.log.beginEpoch(2);
         assertThat(at.log.view().leaderEpochs().latest()).isEqualTo(2);
@@ -320,7 +320,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void timestampsAreFoundToTheRecord() throws IOException {
+    void aTimestampLookupFindsTheExactRecord() throws IOException {
         at.log.configure(LogConfig.DEFAULT.withSegmentBytes(2000).withIndexIntervalBytes(100));
         for (int i = 0; i < 30; i++) {
             at.append(batch(5, NOW_MS - 100_000 + i * 1000L), 3);
@@ -363,7 +363,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void retentionByTimeAlsoEmptiesALogThatNobodyWritesTo() throws IOException {
+    void retentionByTimeAlsoEmptiesAnIdleLog() throws IOException {
         at.append(batch(3));
         at.log.maintain(3, Long.MAX_VALUE, NOW_MS + 8L * 24 * 3600 * 1000);
         assertThat(at.log.view().logStartOffset()).isEqualTo(3);
@@ -371,7 +371,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aLogThatStartsAnewForgetsTheProducersOfTheOldOne() throws IOException {
+    void aFullyTruncatedLogForgetsItsProducers() throws IOException {
         at.append(idempotent(7, 0, 0, 5));
         at.sync();
         at.log.close();

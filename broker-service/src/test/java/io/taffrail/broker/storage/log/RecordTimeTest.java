@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records whose own time is not that of their arrival, or that have none. */
+/** Records whose timestamp differs from their arrival time, or that have none. */
 class RecordTimeTest {
 
     private static final long DAY_MS = 24L * 3600 * 1000;
@@ -49,7 +49,7 @@ class RecordTimeTest {
     }
 
     @Test
-    void oldRecordsThatARecentOneKeepsAreNotSealedAtEachLook() throws IOException {
+    void oldRecordsBehindARecentOneAreNotRolledAtEachRetentionCheck() throws IOException {
         at.log.configure(LogConfig.DEFAULT.withSegmentBytes(200));
         append(NOW_MS, NOW_MS);
         append(LONG_AGO_MS, NOW_MS);
@@ -69,7 +69,7 @@ class RecordTimeTest {
     }
 
     @Test
-    void withoutTimestampsRecordsAgeSinceTheirFileWasWritten() throws IOException {
+    void withoutTimestampsRecordsAgeFromTheModificationTimeOfTheirFile() throws IOException {
         append(TIMELESS, NOW_MS);
         Files.setLastModifiedTime(at.file("00000000000000000000.log"), FileTime.fromMillis(NOW_MS));
         at.log.maintain(1, Long.MAX_VALUE, NOW_MS + 6 * DAY_MS);
@@ -79,7 +79,7 @@ class RecordTimeTest {
     }
 
     @Test
-    void aRetryOfOldRecordsIsRecognizedAlsoAfterARestart() throws IOException {
+    void aRetryOfOldRecordsIsRecognizedEvenAfterARestart() throws IOException {
         Appended first = retry();
         at.log.tidy(DAY_MS, NOW_MS + DAY_MS - 1);
         assertThat(retry().isDuplicate()).isTrue();
@@ -100,7 +100,7 @@ class RecordTimeTest {
     }
 
     @Test
-    void aProducerIsForgottenWhenItHasNotWrittenForItsTime() throws IOException {
+    void anIdleProducerExpires() throws IOException {
         retry();
         at.log.tidy(DAY_MS, NOW_MS + DAY_MS);
         assertThat(at.log.activeProducers()).isEmpty();

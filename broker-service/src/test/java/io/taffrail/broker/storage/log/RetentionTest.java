@@ -21,19 +21,19 @@ class RetentionTest {
     private static final LogConfig KEEP_ALL = LogConfig.DEFAULT.withRetention(-1, -1);
 
     @Test
-    void withoutBoundsNothingGoes() {
+    void withoutLimitsNothingIsDeleted() {
         assertThat(count(SEGMENTS, 0, 0, ALL_REPLICATED, KEEP_ALL)).isZero();
     }
 
     @Test
-    void segmentsGoWhenTheirNewestRecordIsOlderThanTheBound() {
+    void segmentsAreDeletedWhenTheirNewestRecordIsOlderThanTheLimit() {
         assertThat(count(SEGMENTS, 0, 0, ALL_REPLICATED, retentionMs(3000))).isZero();
         assertThat(count(SEGMENTS, 0, 0, ALL_REPLICATED, retentionMs(2999))).isEqualTo(1);
         assertThat(count(SEGMENTS, 0, 0, ALL_REPLICATED, retentionMs(0))).isEqualTo(3);
     }
 
     @Test
-    void segmentsGoAsLongAsTheRestStillFillsTheBytes() {
+    void segmentsAreDeletedWhileTheRestStillReachesTheSizeLimit() {
         assertThat(count(SEGMENTS, 50, 0, ALL_REPLICATED, retentionBytes(251))).isZero();
         assertThat(count(SEGMENTS, 50, 0, ALL_REPLICATED, retentionBytes(250))).isEqualTo(1);
         assertThat(count(SEGMENTS, 50, 0, ALL_REPLICATED, retentionBytes(150))).isEqualTo(2);
@@ -43,14 +43,14 @@ class RetentionTest {
     }
 
     @Test
-    void whatIsNotReplicatedStaysHoweverOldOrMuch() {
+    void unreplicatedRecordsAreKeptRegardlessOfAgeAndSize() {
         assertThat(count(SEGMENTS, 0, 0, 19, retentionMs(0))).isEqualTo(1);
         assertThat(count(SEGMENTS, 0, 0, 20, retentionMs(0))).isEqualTo(2);
         assertThat(count(SEGMENTS, 0, 0, 0, retentionBytes(0))).isZero();
     }
 
     @Test
-    void whatLiesBeforeTheStartOfTheLogGoesWhateverThePolicy() {
+    void segmentsBelowTheLogStartOffsetAreDeletedUnderAnyPolicy() {
         assertThat(count(SEGMENTS, 0, 19, ALL_REPLICATED, KEEP_ALL)).isEqualTo(1);
         assertThat(count(SEGMENTS, 0, 20, ALL_REPLICATED, KEEP_ALL)).isEqualTo(2);
         assertThat(count(SEGMENTS, 0, 20, ALL_REPLICATED, compactedOnly(0))).isEqualTo(2);
@@ -62,7 +62,7 @@ class RetentionTest {
     }
 
     @Test
-    void aYoungSegmentShieldsTheOldOnesThatFollowIt() {
+    void aRecentSegmentProtectsTheOlderOnesThatFollowIt() {
         List<SegmentAge> young =
                 List.of(
                         new SegmentAge(10, 100, NOW_MS),
@@ -73,7 +73,7 @@ class RetentionTest {
     }
 
     @Test
-    void theActiveSegmentGoesWithAllOthersWhenItIsTooOldItself() {
+    void anExpiredActiveSegmentIsDeletedWithAllOthers() {
         var old = new SegmentAge(40, 100, NOW_MS - 900);
         assertThat(count(SEGMENTS, old, 0, ALL_REPLICATED, retentionMs(800))).isEqualTo(4);
         assertThat(count(SEGMENTS, old, 0, 39, retentionMs(800))).isEqualTo(3);
@@ -82,7 +82,7 @@ class RetentionTest {
     }
 
     @Test
-    void theActiveSegmentStaysWhereRecordsWereOnlyHidden() {
+    void theActiveSegmentIsKeptWhenOnlyTheLogStartOffsetHasPassedIt() {
         var hidden = new SegmentAge(40, 100, NOW_MS);
         assertThat(count(SEGMENTS, hidden, 40, ALL_REPLICATED, KEEP_ALL)).isEqualTo(3);
     }

@@ -13,7 +13,7 @@ import io.taffrail.broker.storage.validation.AppendRequest;
 import io.taffrail.broker.storage.validation.AppendResult;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a log makes of the batches and markers of transactions. */
+/** How a log handles transactional batches and markers. */
 class TransactionTest {
 
     private static final TransactionMarker COMMIT = new TransactionMarker(true, 3);
@@ -40,7 +40,7 @@ class TransactionTest {
         at.open();
     }
 
-    private static Rejection reasonOf(AppendResult result) {
+    private static ErrorCode reasonOf(AppendResult result) {
         return ((Refused) result).rejected().reason();
     }
 
@@ -57,7 +57,7 @@ class TransactionTest {
     }
 
     @Test
-    void theFirstBatchOfATransactionHasToBeConfirmedAndTheOthersNot() {
+    void onlyTheFirstBatchOfATransactionNeedsConfirmation() {
         at.append(batch(2));
 
         assertThat(isUnconfirmed(at.append(transactional(P, 0, 0, 1)))).isTrue();
@@ -71,7 +71,7 @@ class TransactionTest {
     }
 
     @Test
-    void whatComesInTheSameTurnWaitsBehindTheUnconfirmedBatch() {
+    void laterBatchesOfTheSameIterationWaitBehindTheUnconfirmedBatch() {
         at.appendConfirmed(transactional(P, 0, 0, 1));
         at.markWithNextEpoch(P, 1, COMMIT);
 
@@ -90,7 +90,7 @@ class TransactionTest {
     }
 
     @Test
-    void aBatchThatIsToBeConfirmedStaysAsItCame() {
+    void aBatchThatAwaitsConfirmationIsNotModified() {
         at.log.configure(at.config.change().isLogAppendTime(true).done());
         ByteBuffer first = transactional(P, 0, 0, 1);
 
@@ -108,17 +108,17 @@ class TransactionTest {
     }
 
     @Test
-    void aBatchOutsideOfTheOpenTransactionIsRefused() {
+    void aBatchOutsideTheOpenTransactionIsRejected() {
         at.appendConfirmed(transactional(P, 0, 0, 1));
 
         assertThat(reasonOf(at.append(idempotent(P, 0, 1, 1))))
-                .isEqualTo(Rejection.INVALID_TXN_STATE);
+                .isEqualTo(ErrorCode.INVALID_TXN_STATE);
         at.mark(P, 0, COMMIT);
         assertThat(at.append(idempotent(P, 0, 1, 1))).isInstanceOf(Appended.class);
     }
 
     @Test
-    void readersWaitForTheEndOfATransactionUntilThatIsReplicated() {
+    void readersWaitUntilTheMarkerOfATransactionIsReplicated() {
         at.appendConfirmed(transactional(P, 0, 0, 1));
         at.appendConfirmed(transactional(8, 0, 0, 1));
         at.mark(P, 0, COMMIT);
@@ -132,16 +132,16 @@ class TransactionTest {
     }
 
     @Test
-    void aMarkerWithAnOlderEpochOrCoordinatorIsRefused() {
+    void aMarkerWithAnOlderProducerOrCoordinatorEpochIsRejected() {
         at.appendConfirmed(transactional(P, 4, 0, 1));
-        assertThat(reasonOf(at.mark(P, 3, ABORT))).isEqualTo(Rejection.INVALID_PRODUCER_EPOCH);
+        assertThat(reasonOf(at.mark(P, 3, ABORT))).isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
         assertThat(reasonOf(at.markWithNextEpoch(P, 3, ABORT)))
-                .isEqualTo(Rejection.INVALID_PRODUCER_EPOCH);
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
         assertThat(at.mark(P, 4, COMMIT)).isEqualTo(new Appended(1, 1, -1, 0, false));
         assertThat(producer().coordinatorEpoch()).isEqualTo(3);
 
         assertThat(reasonOf(at.mark(P, 4, new TransactionMarker(true, 2))))
-                .isEqualTo(Rejection.TRANSACTION_COORDINATOR_FENCED);
+                .isEqualTo(ErrorCode.TRANSACTION_COORDINATOR_FENCED);
     }
 
     @Test
@@ -162,34 +162,34 @@ class TransactionTest {
     }
 
     @Test
-    void anEpochThatAMarkerHasBegunStartsWithTheFirstSequence() {
+    void anEpochStartedByAMarkerBeginsAtSequenceZero() {
         at.appendConfirmed(transactional(P, 0, 0, 1));
         at.markWithNextEpoch(P, 1, COMMIT);
 
         assertThat(reasonOf(at.appendConfirmed(transactional(P, 1, 5, 1))))
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(reasonOf(at.appendConfirmed(transactional(P, 0, 1, 1))))
-                .isEqualTo(Rejection.INVALID_PRODUCER_EPOCH);
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
     }
 
     @Test
-    void aProducerWithANewEpochForEachTransactionCannotBeginInTheMiddle() {
+    void aProducerThatBumpsItsEpochPerTransactionMustStartAtSequenceZero() {
         var request = new AppendRequest(transactional(P, 0, 3, 1), AppendOrigin.NEXT_EPOCH_CLIENT);
         assertThat(reasonOf(at.log.append(request, 0, NOW_MS)))
-                .isEqualTo(Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(isUnconfirmed(at.append(transactional(P, 0, 3, 1))))
                 .as("its state may have expired")
                 .isTrue();
     }
 
     @Test
-    void aMarkerIsTakenWhereNoBatchOfAClientWouldFit() {
+    void aMarkerIsAcceptedRegardlessOfTheBatchSizeLimit() {
         at.log.configure(at.config.change().maxMessageBytes(10).done());
         assertThat(at.mark(P, 0, COMMIT)).isEqualTo(new Appended(0, 0, -1, 0, false));
     }
 
     @Test
-    void openTransactionsOutliveACleanStopAndACrash() throws IOException {
+    void openTransactionsSurviveACleanShutdownAndACrash() throws IOException {
         at.appendConfirmed(transactional(P, 0, 0, 1));
         at.mark(P, 0, COMMIT);
         at.appendConfirmed(transactional(P, 0, 1, 1));
@@ -208,7 +208,7 @@ class TransactionTest {
     }
 
     @Test
-    void onlyASnapshotWithMarkersIsOneThatOlderBuildsDoNotRead() throws IOException {
+    void onlyASnapshotWithMarkersIsUnreadableForOlderVersions() throws IOException {
         at.append(idempotent(P, 0, 0, 1));
         at.log.close();
         assertThat(versionOf("00000000000000000001.snapshot")).isEqualTo(1);
@@ -224,7 +224,7 @@ class TransactionTest {
     }
 
     @Test
-    void retentionMayTakeTheBeginningOfAnOpenTransaction() throws IOException {
+    void retentionMayDeleteTheStartOfAnOpenTransaction() throws IOException {
         at.log.configure(at.config.change().segmentBytes(300).retentionBytes(300).done());
         at.appendConfirmed(transactional(P, 0, 0, 1));
         for (int i = 0; i < 10; i++) {
@@ -254,14 +254,14 @@ class TransactionTest {
         at.openOn(disk, false);
         at.appendConfirmed(transactional(P, 0, 0, 1));
         disk.fillUp();
-        assertThat(reasonOf(at.mark(P, 0, ABORT))).isEqualTo(Rejection.KAFKA_STORAGE_ERROR);
+        assertThat(reasonOf(at.mark(P, 0, ABORT))).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
         disk.makeRoom();
         at.mark(P, 0, ABORT);
 
-        // Now the index has space, and the log has none.
+        // The index has space at this point, and the log has none.
         at.appendConfirmed(transactional(P, 0, 1, 1));
         disk.fillUp();
-        assertThat(reasonOf(at.mark(P, 0, ABORT))).isEqualTo(Rejection.KAFKA_STORAGE_ERROR);
+        assertThat(reasonOf(at.mark(P, 0, ABORT))).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
         assertThat(openSince()).isZero();
         disk.makeRoom();
         at.mark(P, 0, COMMIT);
@@ -270,7 +270,7 @@ class TransactionTest {
     }
 
     @Test
-    void aCutThroughTheMarkerOpensTheTransactionAgain() throws IOException {
+    void truncatingTheMarkerReopensTheTransaction() throws IOException {
         at.appendConfirmed(transactional(P, 0, 0, 1));
         at.append(batch(1));
         at.mark(P, 0, ABORT);

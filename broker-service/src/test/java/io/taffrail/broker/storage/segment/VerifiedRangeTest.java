@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A segment of which 1,000 bytes were found on the disk. */
+/** A segment that had 1,000 bytes on disk when it was opened. */
 class VerifiedRangeTest {
 
     private final VerifiedRange proven = new VerifiedRange(1_000);
 
     @Test
-    void whatWasReadIsNotReadAgain() {
+    void verifiedBytesAreNotVerifiedAgain() {
         assertThat(proven.unprovenFrom(0, 500)).isZero();
         proven.add(0, 500);
         assertThat(proven.unprovenFrom(0, 500)).isEqualTo(500);
@@ -19,12 +19,12 @@ class VerifiedRangeTest {
     }
 
     @Test
-    void whatWasWrittenSinceIsOurOwn() {
+    void bytesWrittenSinceOpeningNeedNoVerification() {
         assertThat(proven.unprovenFrom(1_000, 1_400)).isEqualTo(1_400);
     }
 
     @Test
-    void whatIsWrittenBehindACutIsOurOwnAndNothingIsToBeginWithinItsBatches() {
+    void bytesWrittenAfterATruncationNeedNoVerification() {
         proven.add(0, 500);
         proven.cut(400);
 
@@ -33,7 +33,7 @@ class VerifiedRangeTest {
     }
 
     @Test
-    void whoReadBeforeTheCutAndSaysSoAfterItChangesNothing() {
+    void aRangeReadBeforeATruncationAndReportedAfterItChangesNothing() {
         proven.cut(400);
         proven.add(0, 500);
         proven.add(500, 800);
@@ -43,7 +43,7 @@ class VerifiedRangeTest {
     }
 
     @Test
-    void aCutBeforeAllThatWasReadForgetsIt() {
+    void aTruncationBelowTheVerifiedRangeClearsIt() {
         proven.add(500, 800);
         proven.cut(400);
 

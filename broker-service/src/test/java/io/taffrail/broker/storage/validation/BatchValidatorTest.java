@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.broker.storage.log.LogFixture;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -13,7 +13,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each rule with the smallest batch that breaks it, next to one that just keeps it. */
+/**
+ * Tests each rule with the smallest batch that violates it, and with one that just satisfies it.
+ */
 class BatchValidatorTest {
 
     private static final long NOW_MS = LogFixture.NOW_MS;
@@ -32,7 +34,7 @@ class BatchValidatorTest {
     private final BatchValidator validator = new BatchValidator();
 
     @Test
-    void takesAPlainBatchAndSaysWhereItsNewestRecordIs() {
+    void acceptsAPlainBatchAndReportsItsNewestRecord() {
         ByteBuffer batch = batchAt(NOW_MS, NOW_MS + 5, NOW_MS + 2);
 
         assertThat(validate(batch, CONFIG)).isNull();
@@ -41,7 +43,7 @@ class BatchValidatorTest {
     }
 
     @Test
-    void takesEveryCompression() {
+    void acceptsEveryCompressionType() {
         for (Compression compression : Compression.values()) {
             var writer = new BatchWriter(compression, 1 << 20);
             writer.append(NOW_MS, KEY, new byte[1000], List.of());
@@ -50,31 +52,31 @@ class BatchValidatorTest {
     }
 
     @Test
-    void aTimestampMayBeAsOldAsTheBoundAndNoOlder() {
+    void aTimestampMayBeAsOldAsTheLimitAndNoOlder() {
         LogConfig config = timestamps(1000, 500);
 
         assertThat(validate(batchAt(NOW_MS - 1000), config)).isNull();
         assertRefused(
                 batchAt(NOW_MS, NOW_MS - 1001),
                 config,
-                Rejection.INVALID_TIMESTAMP,
+                ErrorCode.INVALID_TIMESTAMP,
                 "message.timestamp.before.max.ms");
     }
 
     @Test
-    void aTimestampMayBeAsNewAsTheBoundAndNoNewer() {
+    void aTimestampMayBeAsNewAsTheLimitAndNoNewer() {
         LogConfig config = timestamps(1000, 500);
 
         assertThat(validate(batchAt(NOW_MS + 500), config)).isNull();
         assertRefused(
                 batchAt(NOW_MS, NOW_MS + 501),
                 config,
-                Rejection.INVALID_TIMESTAMP,
+                ErrorCode.INVALID_TIMESTAMP,
                 "message.timestamp.after.max.ms");
     }
 
     @Test
-    void boundsAtTheEndOfTimeDoNotOverflow() {
+    void extremeTimestampLimitsDoNotOverflow() {
         LogConfig config = timestamps(Long.MAX_VALUE, Long.MAX_VALUE);
 
         assertThat(validate(batchAt(0), config)).isNull();
@@ -82,12 +84,12 @@ class BatchValidatorTest {
     }
 
     @Test
-    void aRecordWithoutTimestampIsNotJudgedByTime() {
+    void aRecordWithoutATimestampIsExemptFromTimestampLimits() {
         assertThat(validate(batchAt(BatchHeader.NO_TIMESTAMP), timestamps(0, 0))).isNull();
     }
 
     @Test
-    void logAppendTimeReplacesTheProducersTimeWhateverThatSays() {
+    void logAppendTimeReplacesAnyProducerTimestamp() {
         ByteBuffer batch = batchAt(5, NOW_MS * 2);
 
         assertThat(validate(batch, logAppendTime())).isNull();
@@ -105,11 +107,11 @@ class BatchValidatorTest {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 0x08);
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_TIMESTAMP, "producers cannot set");
+        assertRefused(batch, CONFIG, ErrorCode.INVALID_TIMESTAMP, "producers cannot set");
     }
 
     @Test
-    void aHeaderThatLiesAboutItsNewestRecordIsCorrected() {
+    void aWrongMaxTimestampInTheHeaderIsCorrected() {
         ByteBuffer batch = batchAt(NOW_MS, NOW_MS + 7);
         batch.putLong(MAX_TIMESTAMP_AT, NOW_MS + 60 * 60 * 1000L);
         fixCrc(batch);
@@ -122,18 +124,18 @@ class BatchValidatorTest {
     }
 
     @Test
-    void aCompactedTopicAsksEveryRecordForAKey() {
+    void aCompactedTopicRequiresAKeyInEveryRecord() {
         var writer = new BatchWriter(Compression.NONE, 1 << 20);
         writer.append(NOW_MS, KEY, VALUE, List.of());
         writer.append(NOW_MS, (byte[]) null, VALUE, List.of());
         ByteBuffer batch = writer.build();
 
         assertThat(validate(batch, CONFIG)).isNull();
-        assertRefused(batch, compacted(), Rejection.INVALID_RECORD, "record 1 has no key");
+        assertRefused(batch, compacted(), ErrorCode.INVALID_RECORD, "record 1 has no key");
     }
 
     @Test
-    void everyRecordAtFaultIsNamedSoThatTheOthersCanBeSentAgain() {
+    void everyInvalidRecordIsReportedSoThatTheOthersCanBeRetried() {
         var writer = new BatchWriter(Compression.GZIP, 1 << 20);
         for (int i = 0; i < 300; i++) {
             boolean isWhole = i % 3 > 0;
@@ -141,7 +143,7 @@ class BatchValidatorTest {
         }
         ByteBuffer batch = writer.build();
 
-        assertRefused(batch, compacted(), Rejection.INVALID_RECORD, "100 records are invalid");
+        assertRefused(batch, compacted(), ErrorCode.INVALID_RECORD, "100 records are invalid");
         assertThat(validator.recordFaults())
                 .hasSize(100)
                 .allMatch(fault -> fault.index() % 3 == 0)
@@ -154,19 +156,19 @@ class BatchValidatorTest {
     }
 
     @Test
-    void whereOneOfThemIsATimestampThatIsTheReason() {
+    void anInvalidTimestampDeterminesTheErrorCode() {
         var writer = new BatchWriter(Compression.NONE, 1 << 20);
         writer.append(NOW_MS, (byte[]) null, VALUE, List.of());
         writer.append(NOW_MS, KEY, VALUE, List.of());
         writer.append(Long.MAX_VALUE, KEY, VALUE, List.of());
 
         assertRefused(
-                writer.build(), compacted(), Rejection.INVALID_TIMESTAMP, "record 0 has no key");
+                writer.build(), compacted(), ErrorCode.INVALID_TIMESTAMP, "record 0 has no key");
         assertThat(validator.recordFaults()).extracting(RecordFault::index).containsExactly(0, 2);
     }
 
     @Test
-    void aTombstoneIsARecordOfACompactedTopic() {
+    void aCompactedTopicAcceptsATombstone() {
         var writer = new BatchWriter(Compression.NONE, 1 << 20);
         writer.append(NOW_MS, KEY, (byte[]) null, List.of());
 
@@ -174,26 +176,26 @@ class BatchValidatorTest {
     }
 
     @Test
-    void aBatchMayBeAsLargeAsTheBoundAndNoLarger() {
+    void aBatchMayBeAsLargeAsTheLimitAndNoLarger() {
         int sizeBytes = batchAt(NOW_MS).remaining();
 
         assertThat(validate(batchAt(NOW_MS), maxMessageBytes(sizeBytes))).isNull();
         assertRefused(
                 batchAt(NOW_MS),
                 maxMessageBytes(sizeBytes - 1),
-                Rejection.MESSAGE_TOO_LARGE,
+                ErrorCode.MESSAGE_TOO_LARGE,
                 "max.message.bytes " + (sizeBytes - 1));
     }
 
     @Test
-    void aBatchThatNoSegmentCouldHoldIsRefused() {
+    void aBatchLargerThanASegmentIsRejected() {
         int sizeBytes = batchAt(NOW_MS).remaining();
 
         assertThat(validate(batchAt(NOW_MS), CONFIG.withSegmentBytes(sizeBytes))).isNull();
         assertRefused(
                 batchAt(NOW_MS),
                 CONFIG.withSegmentBytes(sizeBytes - 1),
-                Rejection.RECORD_LIST_TOO_LARGE,
+                ErrorCode.RECORD_LIST_TOO_LARGE,
                 "segment.bytes");
     }
 
@@ -202,24 +204,24 @@ class BatchValidatorTest {
         ByteBuffer fewer = batchAt(NOW_MS, NOW_MS);
         fewer.putInt(LAST_OFFSET_DELTA_AT, 5);
         fixCrc(fewer);
-        assertRefused(fewer, CONFIG, Rejection.INVALID_RECORD, "last offset delta 5");
+        assertRefused(fewer, CONFIG, ErrorCode.INVALID_RECORD, "last offset delta 5");
 
         ByteBuffer none = batchAt(NOW_MS);
         none.putInt(RECORD_COUNT_AT, 0);
         none.putInt(LAST_OFFSET_DELTA_AT, -1);
         fixCrc(none);
-        assertRefused(none, CONFIG, Rejection.INVALID_RECORD, "record count 0");
+        assertRefused(none, CONFIG, ErrorCode.INVALID_RECORD, "record count 0");
     }
 
     @Test
     void theCountsMustAgreeWithTheRecordsThemselves() {
         ByteBuffer more = batchAt(NOW_MS, NOW_MS);
         counts(more, 3);
-        assertRefused(more, CONFIG, Rejection.INVALID_RECORD, "is truncated");
+        assertRefused(more, CONFIG, ErrorCode.INVALID_RECORD, "is truncated");
 
         ByteBuffer fewer = batchAt(NOW_MS, NOW_MS);
         counts(fewer, 1);
-        assertRefused(fewer, CONFIG, Rejection.INVALID_RECORD, "trailing bytes after the last");
+        assertRefused(fewer, CONFIG, ErrorCode.INVALID_RECORD, "trailing bytes after the last");
     }
 
     @Test
@@ -230,31 +232,31 @@ class BatchValidatorTest {
         batch.put(deltaAt, (byte) 2); // 1, zig-zagged
         fixCrc(batch);
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "record 0 has offset delta 1");
+        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "record 0 has offset delta 1");
     }
 
     @Test
-    void aBitThatFlippedOnTheWayIsFound() {
+    void aBitFlippedInTransitIsDetected() {
         ByteBuffer batch = batchAt(NOW_MS);
         int at = batch.limit() - 1;
         batch.put(at, (byte) (batch.get(at) ^ 1));
 
-        assertRefused(batch, CONFIG, Rejection.CORRUPT_MESSAGE, "checksum");
+        assertRefused(batch, CONFIG, ErrorCode.CORRUPT_MESSAGE, "checksum");
     }
 
     @Test
-    void olderFormatsAreNotTaken() {
+    void olderFormatsAreRejected() {
         ByteBuffer batch = batchAt(NOW_MS);
         batch.put(MAGIC_AT, (byte) 1);
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "magic 1 is not 2");
+        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "magic 1 is not 2");
     }
 
     @Test
     void controlBatchesComeFromCoordinatorsOnly() {
         ByteBuffer batch = control();
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "only coordinators");
+        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "only coordinators");
         assertThat(validator.validate(batch, AppendOrigin.COORDINATOR, CONFIG, NOW_MS)).isNull();
     }
 
@@ -263,24 +265,24 @@ class BatchValidatorTest {
         ByteBuffer one = batchAt(NOW_MS);
         ByteBuffer two = ByteBuffer.allocate(2 * one.limit()).put(one).put(batchAt(NOW_MS)).flip();
 
-        assertRefused(two, CONFIG, Rejection.INVALID_RECORD, "exactly one batch");
+        assertRefused(two, CONFIG, ErrorCode.INVALID_RECORD, "exactly one batch");
     }
 
     @Test
-    void aLengthThatDoesNotFitWhatCameIsCorrupt() {
+    void aLengthThatDoesNotMatchTheReceivedBytesIsCorrupt() {
         for (int length : new int[] {Integer.MIN_VALUE, -1, 0, 48, 10_000, Integer.MAX_VALUE}) {
             ByteBuffer batch = batchAt(NOW_MS);
             batch.putInt(BATCH_LENGTH_AT, length);
-            assertRefused(batch, CONFIG, Rejection.CORRUPT_MESSAGE, "batch length " + length);
+            assertRefused(batch, CONFIG, ErrorCode.CORRUPT_MESSAGE, "batch length " + length);
         }
     }
 
     @Test
-    void lessThanAHeaderIsNoBatch() {
+    void aBatchShorterThanItsHeaderIsRejected() {
         ByteBuffer cut = batchAt(NOW_MS).limit(BatchHeader.SIZE_BYTES - 1);
 
         assertRefused(
-                cut, CONFIG, Rejection.CORRUPT_MESSAGE, "60 bytes is too short for a record batch");
+                cut, CONFIG, ErrorCode.CORRUPT_MESSAGE, "60 bytes is too short for a record batch");
     }
 
     @Test
@@ -289,7 +291,7 @@ class BatchValidatorTest {
             var writer = new BatchWriter(Compression.NONE, 1 << 20).producer(7, pair[0], pair[1]);
             writer.append(NOW_MS, KEY, VALUE, List.of());
             assertRefused(
-                    writer.build(), CONFIG, Rejection.INVALID_RECORD, "neither may be negative");
+                    writer.build(), CONFIG, ErrorCode.INVALID_RECORD, "neither may be negative");
         }
     }
 
@@ -298,31 +300,31 @@ class BatchValidatorTest {
         var writer = new BatchWriter(Compression.NONE, 1 << 20).transactional();
         writer.append(NOW_MS, KEY, VALUE, List.of());
 
-        assertRefused(writer.build(), CONFIG, Rejection.INVALID_RECORD, "requires a producer id");
+        assertRefused(writer.build(), CONFIG, ErrorCode.INVALID_RECORD, "requires a producer id");
     }
 
     @Test
-    void aDeleteHorizonIsTheCompactors() {
+    void onlyTheCompactorMaySetADeleteHorizon() {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 0x40);
 
-        assertRefused(batch, CONFIG, Rejection.INVALID_RECORD, "compaction sets it");
+        assertRefused(batch, CONFIG, ErrorCode.INVALID_RECORD, "compaction sets it");
     }
 
     @Test
-    void aCodecThatNobodyDefinedIsNamed() {
+    void anUnknownCodecIsNamedInTheError() {
         ByteBuffer batch = batchAt(NOW_MS);
         setAttribute(batch, 5);
 
         assertRefused(
                 batch,
                 CONFIG,
-                Rejection.UNSUPPORTED_COMPRESSION_TYPE,
+                ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
                 "unknown compression type 5");
     }
 
     @Test
-    void bytesThatDoNotUnpackAreRefused() {
+    void bytesThatCannotBeDecompressedAreRejected() {
         for (Compression compression : Compression.values()) {
             if (compression != Compression.NONE) {
                 ByteBuffer batch = batchAt(NOW_MS, NOW_MS);
@@ -330,7 +332,7 @@ class BatchValidatorTest {
                 assertThat(validate(batch, CONFIG))
                         .as("%s", compression)
                         .extracting(Rejected::reason)
-                        .isEqualTo(Rejection.INVALID_RECORD);
+                        .isEqualTo(ErrorCode.INVALID_RECORD);
             }
         }
     }
@@ -339,7 +341,7 @@ class BatchValidatorTest {
         return validator.validate(batch, AppendOrigin.CLIENT, config, NOW_MS);
     }
 
-    private void assertRefused(ByteBuffer batch, LogConfig config, Rejection reason, String words) {
+    private void assertRefused(ByteBuffer batch, LogConfig config, ErrorCode reason, String words) {
         byte[] before = batch.array().clone();
         Rejected rejected = validate(batch, config);
         assertThat(rejected).as("the verdict").isNotNull();

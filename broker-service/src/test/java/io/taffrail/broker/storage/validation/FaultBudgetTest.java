@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
@@ -15,13 +15,13 @@ class FaultBudgetTest {
         var budget = new FaultBudget();
         var refused =
                 new Refused(
-                        new Rejected(Rejection.INVALID_TIMESTAMP, "too old"),
+                        new Rejected(ErrorCode.INVALID_TIMESTAMP, "too old"),
                         Collections.nCopies(200_000, new RecordFault(0, null)));
 
         assertThat(budget.limit(refused)).isSameAs(refused);
         Refused next = budget.limit(refused);
 
         assertThat(next.records()).isEmpty();
-        assertThat(next.rejected().reason()).isEqualTo(Rejection.INVALID_TIMESTAMP);
+        assertThat(next.rejected().reason()).isEqualTo(ErrorCode.INVALID_TIMESTAMP);
     }
 }

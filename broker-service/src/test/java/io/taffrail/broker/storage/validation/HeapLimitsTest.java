@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.broker.storage.HeapLimits;
 import io.taffrail.broker.storage.LogConfig;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What would not fit into the heap is rejected before it is acknowledged. */
+/** A batch that would not fit into the heap is rejected before it is acknowledged. */
 class HeapLimitsTest {
 
     private static final LogConfig COMPACTED = LogConfig.DEFAULT.change().isCompacted(true).done();
@@ -28,7 +28,7 @@ class HeapLimitsTest {
     void aCompressedRecordMayTakeASixteenthOfTheHeap(Compression codec) {
         assertThat(validate(codec, 30, 99_000, LogConfig.DEFAULT)).isNull();
         Rejected rejected = validate(codec, 1, 100_000, LogConfig.DEFAULT);
-        assertThat(rejected.reason()).isEqualTo(Rejection.MESSAGE_TOO_LARGE);
+        assertThat(rejected.reason()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
         assertThat(rejected.message()).contains("allows 100000", "TAFFRAIL_HEAP");
     }
 

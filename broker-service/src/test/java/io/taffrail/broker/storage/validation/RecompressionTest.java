@@ -8,7 +8,7 @@ import io.taffrail.broker.storage.log.LogFixture;
 import io.taffrail.broker.storage.read.ReadResult.LogSlice;
 import io.taffrail.broker.storage.validation.AppendResult.Appended;
 import io.taffrail.broker.storage.validation.AppendResult.Refused;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A topic that sets {@code compression.type} stores batches so, whatever the producer chose. */
+/**
+ * A topic that sets {@code compression.type} stores batches with that codec, regardless of the
+ * producer's.
+ */
 class RecompressionTest {
 
     private static final int RECORDS = 50;
@@ -39,7 +42,7 @@ class RecompressionTest {
     }
 
     @Test
-    void everyCodecBecomesEveryOtherAndTheRecordsStayTheSame() throws Exception {
+    void everyCodecConvertsToEveryOtherWithoutChangingTheRecords() throws Exception {
         for (Compression sent : Compression.values()) {
             for (Compression stored : Compression.values()) {
                 store(StoredCompression.of(stored));
@@ -105,7 +108,7 @@ class RecompressionTest {
     }
 
     @Test
-    void aBatchThatUnpacksToMoreThanTheTopicTakesIsRefused() {
+    void aBatchThatDecompressesBeyondTheTopicsLimitIsRejected() {
         at.log.configure(
                 LogConfig.DEFAULT
                         .change()
@@ -117,13 +120,13 @@ class RecompressionTest {
 
         var refused = (Refused) at.append(writer.build());
 
-        assertThat(refused.rejected().reason()).isEqualTo(Rejection.MESSAGE_TOO_LARGE);
+        assertThat(refused.rejected().reason()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
         assertThat(refused.rejected().message()).contains("max.message.bytes 10000");
         assertThat(at.log.view().endOffset()).isZero();
     }
 
     @Test
-    void withoutTheSettingTheBytesStayAsTheyCame() throws Exception {
+    void withoutTheSettingTheBytesAreUnchanged() throws Exception {
         ByteBuffer batch = batch(Compression.GZIP);
         byte[] body = body(batch);
 

@@ -1,6 +1,6 @@
 package io.taffrail.kernel.access;
 
-/** What one caller may do at this moment. Any thread may ask. */
+/** The current permissions of one caller. Thread-safe. */
 public interface Access {
 
     Caller caller();
@@ -10,15 +10,17 @@ public interface Access {
      */
     boolean allows(Operation operation, ResourceKind kind, String name);
 
-    /** Whether there can be a resource of that kind with which the caller may do that. */
+    /**
+     * Whether the caller may perform the operation on at least one possible resource of that kind.
+     */
     boolean allowsAny(Operation operation, ResourceKind kind);
 
-    /** As {@link #allows}, but the absence of ACLs is not enough. */
+    /** Like {@link #allows}, but the absence of ACLs is not enough. */
     default boolean isGranted(Operation operation, ResourceKind kind, String name) {
         return isUnlimited();
     }
 
-    /** Whether an ACL denies it, which the absence of a permission does not. */
+    /** Whether an ACL explicitly denies the operation, as opposed to no ACL allowing it. */
     default boolean isDenied(Operation operation, ResourceKind kind, String name) {
         return false;
     }
@@ -28,12 +30,12 @@ public interface Access {
         return isUnlimited();
     }
 
-    /** As {@link #allows}, for the cluster itself. */
+    /** Like {@link #allows}, for the cluster itself. */
     default boolean allowsOnCluster(Operation operation) {
         return allows(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
     }
 
-    /** Whether there is nothing that the caller may not do: then no question needs to be asked. */
+    /** Whether the caller has every permission, so that no check is needed. */
     default boolean isUnlimited() {
         return false;
     }

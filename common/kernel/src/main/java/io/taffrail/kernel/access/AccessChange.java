@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a node asks the controller to record, after it has authorized the user itself. */
+/** A change that a node requests from the controller, after it has authorized the user itself. */
 public sealed interface AccessChange {
 
     /** Fails if the key's origin has been revoked. */
@@ -14,17 +14,16 @@ public sealed interface AccessChange {
 
     /**
      * Removes the user's passwords, keys and group memberships, and revokes their tokens.
-     *
-     * @param removesAcls whether the ACLs that allow something to this user are removed too
+     * @param removesAcls whether the user's allow ACLs are removed too
      */
     record DeleteUser(String user, boolean removesAcls) implements AccessChange {}
 
     record SetMembership(String group, String user, boolean isMember) implements AccessChange {}
 
-    /** Ends a dashboard login, which would otherwise last until that time. */
+    /** Ends a dashboard session, which would otherwise last until that time. */
     record SignOut(String user, String session, long expiresMs) implements AccessChange {}
 
-    /** Sets the secret that gateways sign tokens with, unless there is one. */
+    /** Sets the secret with which gateways sign tokens, unless one exists. */
     record CreateTokenSecret(String secret) implements AccessChange {
 
         @Override
@@ -41,11 +40,10 @@ public sealed interface AccessChange {
             implements AccessChange {}
 
     /**
-     * An operation that changes no metadata, for the history.
-     *
+     * An operation that changes no metadata but is recorded in the history.
      * @param kind such as {@code RECORDS_DELETED}
      * @param resourceType such as {@code TOPIC} or {@code GROUP}
-     * @param topic the topic that it concerns, if there is exactly one
+     * @param topic the affected topic, if there is exactly one
      */
     record Audit(
             String kind,

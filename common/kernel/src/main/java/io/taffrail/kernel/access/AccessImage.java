@@ -1,7 +1,7 @@
 package io.taffrail.kernel.access;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,15 +12,12 @@ import org.pcollections.PVector;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
 
-/**
- * Users' credentials, keys and webhooks, ACLs and quotas, as the cluster has agreed on them.
- * Immutable.
- */
+/** The committed credentials, API keys, webhooks, ACLs and quotas of the cluster. Immutable. */
 public final class AccessImage {
 
     public static final AccessImage EMPTY = empty();
 
-    /** Before a node has the metadata: a credential cannot be called wrong yet. */
+    /** Used until a node has the metadata, when it cannot yet tell that a credential is invalid. */
     public static final AccessImage UNKNOWN = empty();
 
     private final TreePMap<ResourcePattern, PVector<Acl>> acls;
@@ -67,7 +64,10 @@ public final class AccessImage {
         return accounts.getOrDefault(user, Account.NONE);
     }
 
-    /** What gateways without a node secret sign tokens with; null until one of them needs it. */
+    /**
+     * The secret with which gateways without a node secret sign tokens, or null until one of them
+     * needs it.
+     */
     public @Nullable String tokenSecret() {
         return tokenSecret;
     }
@@ -87,7 +87,7 @@ public final class AccessImage {
         return new AccessImage(acls, credentials, quotas, apiKeys, accounts, webhooks, secret);
     }
 
-    /** By topic and name. */
+    /** All webhooks, by topic and name. */
     public Map<Webhook.Id, Webhook> webhooks() {
         return webhooks;
     }
@@ -97,7 +97,7 @@ public final class AccessImage {
         var id = new Webhook.Id(topic, group.substring(group.lastIndexOf(':') + 1));
         return id.group().equals(group) && webhooks.containsKey(id)
                 ? new Rejected(
-                        Rejection.NON_EMPTY_GROUP,
+                        ErrorCode.NON_EMPTY_GROUP,
                         "group %s belongs to %s, which would send all records again: delete the webhook instead"
                                 .formatted(group, id))
                 : null;
@@ -122,12 +122,12 @@ public final class AccessImage {
         return acls.isEmpty() && credentials.isEmpty() && quotas.isEmpty() && apiKeys.isEmpty();
     }
 
-    /** All ACLs, by what they are about. */
+    /** All ACLs, ordered by resource pattern. */
     public List<Acl> acls() {
         return acls.values().stream().flatMap(Collection::stream).toList();
     }
 
-    /** All ACLs that concern the resource of that name, also those about names that begin so. */
+    /** All ACLs that apply to the named resource, including wildcard and prefix patterns. */
     List<Acl> aclsAbout(ResourceKind kind, String name) {
         var found = new ArrayList<Acl>();
         addTo(found, ResourcePattern.literal(kind, name));
@@ -145,12 +145,12 @@ public final class AccessImage {
         }
     }
 
-    /** The names of those who have a password. */
+    /** The names of the users who have a password. */
     public Collection<String> users() {
         return credentials.keySet();
     }
 
-    /** The user's credentials by mechanism; empty for one who has no password. */
+    /** The user's credentials by mechanism, or empty if the user has no password. */
     public Map<String, ScramCredential> credentials(String user) {
         return Objects.requireNonNullElse(credentials.get(user), TreePMap.empty());
     }
@@ -159,21 +159,21 @@ public final class AccessImage {
         return quotas;
     }
 
-    /** The value of the quota that holds for a client of that user, or null for none. */
+    /** The value of the quota that applies to a client of that user, or null if there is none. */
     public @Nullable Double quota(String user, String clientId, String key) {
         QuotaLimit limit =
                 quotas.isEmpty() ? null : QuotaEntity.nearest(quotas, user, clientId, key);
         return limit == null ? null : limit.value();
     }
 
-    /** The quota that holds for a client of that user, or null for none. */
+    /** The quota that applies to a client of that user, or null if there is none. */
     public @Nullable QuotaLimit limit(String user, String clientId, QuotaKey key) {
         return quotas.isEmpty()
                 ? null
                 : QuotaEntity.nearest(quotas, user, clientId, key.wireName());
     }
 
-    /** The quota that holds for an address, or null for none. */
+    /** The quota that applies to an address, or null if there is none. */
     public @Nullable QuotaLimit limit(String address, QuotaKey key) {
         return quotas.isEmpty() ? null : QuotaEntity.ofAddress(quotas, address, key.wireName());
     }
@@ -205,7 +205,7 @@ public final class AccessImage {
     }
 
     /**
-     * @param credential null takes it away
+     * @param credential null deletes it
      */
     public AccessImage with(String user, String mechanism, @Nullable ScramCredential credential) {
         return new AccessImage(
@@ -219,7 +219,7 @@ public final class AccessImage {
     }
 
     /**
-     * @param value null takes it away
+     * @param value null deletes it
      */
     public AccessImage with(QuotaEntity entity, String key, @Nullable Double value) {
         return new AccessImage(
@@ -233,7 +233,7 @@ public final class AccessImage {
     }
 
     /**
-     * @param key null takes it away
+     * @param key null deletes it
      */
     public AccessImage with(String keyId, @Nullable ApiKey key) {
         return new AccessImage(

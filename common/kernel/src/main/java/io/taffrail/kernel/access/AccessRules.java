@@ -6,17 +6,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides who may do what, for every door. Immutable: new settings or ACLs make new rules.
+ * Makes the authorization decisions for every API. Immutable: a change of settings or ACLs creates
+ * new rules.
  *
- * <p>As in Kafka, a denial wins over whatever allows, and what no ACL is about is for super users
- * alone unless the settings say otherwise.
+ * <p>As in Kafka, a deny ACL overrides any allow ACL, and only super users can access a resource
+ * without ACLs, unless the settings allow everyone.
  */
 public final class AccessRules {
 
-    /** Everybody may do everything. */
+    /** Allows everything to everyone. */
     public static final AccessRules NONE = new AccessRules(AccessSettings.OFF, AccessImage.EMPTY);
 
-    /** No resource has it, so that only what is said of all of them holds for it. */
+    /** A name that no resource has, so that only wildcard ACLs apply to it. */
     private static final String NO_NAME = "\0";
 
     /** Writing to this topic changes the schemas of all topics. */
@@ -34,7 +35,7 @@ public final class AccessRules {
         return settings;
     }
 
-    /** What that caller may do, as long as these rules hold. */
+    /** The caller's permissions under these rules. */
     public Access of(Caller caller) {
         boolean isFree =
                 !settings.areAclsOn()
@@ -43,12 +44,12 @@ public final class AccessRules {
         return isFree ? Access.toEverything(caller) : new ByAcls(caller);
     }
 
-    /** Whether a client that has not signed in may do more than an ACL allows everybody. */
+    /** Whether an unauthenticated client may do more than the ACLs allow to all users. */
     public boolean areOpenToStrangers() {
         return settings.allowsWithoutAcl() || of(Caller.anonymous("")).isUnlimited();
     }
 
-    /** Whether that caller may do that, and by what. */
+    /** Whether the caller may perform the operation, and the reason. */
     public Verdict verdict(Caller caller, Operation operation, ResourceKind kind, String name) {
         if (!settings.areAclsOn()) {
             return new Verdict(true, Verdict.Reason.NO_AUTHORIZER, List.of());
@@ -118,7 +119,8 @@ public final class AccessRules {
             if (isGranted(Operation.ALTER, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME)) {
                 return true;
             }
-            // The two can differ only for the names and addresses in the ACLs of either.
+            // The two users' permissions can differ only for the names and addresses in the ACLs of
+            // either.
             Set<String> hosts = new HashSet<>(List.of(caller.host()));
             Set<ResourcePattern> patterns = new HashSet<>();
             for (Acl acl : image.acls()) {

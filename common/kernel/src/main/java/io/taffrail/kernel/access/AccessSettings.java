@@ -3,12 +3,11 @@ package io.taffrail.kernel.access;
 import java.util.Set;
 
 /**
- * How a node decides beside the ACLs.
- *
- * @param areAclsOn whether there is an authorizer; without one, everybody may do everything
- * @param superUsers may do everything ({@code super.users})
- * @param allowsWithoutAcl whether everybody may use a resource that no ACL is about ({@code
- *     allow.everyone.if.no.acl.found})
+ * A node's authorization settings other than ACLs.
+ * @param areAclsOn whether there is an authorizer; without one, everything is allowed
+ * @param superUsers the users who have every permission ({@code super.users})
+ * @param allowsWithoutAcl whether everyone may access a resource without ACLs ({@code
+ * allow.everyone.if.no.acl.found})
  */
 public record AccessSettings(
         boolean areAclsOn, Set<Principal> superUsers, boolean allowsWithoutAcl) {

@@ -4,11 +4,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the cluster stores about a user besides passwords and keys. The user need not have either.
- *
+ * The stored state of a user other than passwords and keys, of which the user may have none.
  * @param groups the groups that an administrator has added the user to
  * @param deletedMs when the user was last deleted; external tokens issued until then are invalid
- * @param signedOut dashboard logins that were ended, with the time at which each would expire
+ * @param signedOut the dashboard sessions that were ended, with the time at which each would expire
  */
 public record Account(Set<String> groups, long deletedMs, Map<String, Long> signedOut) {
 

@@ -2,10 +2,9 @@ package io.taffrail.kernel.access;
 
 /**
  * One entry of an access control list.
- *
  * @param principal {@link Principal#EVERYONE} for all users
  * @param host an address, a range such as {@code 10.0.0.0/8}, or {@code *} for all
- * @param isAllowed whether it allows or denies; a denial wins
+ * @param isAllowed whether it allows or denies; a denial takes precedence
  */
 public record Acl(
         ResourcePattern resource,
@@ -14,7 +13,7 @@ public record Acl(
         Operation operation,
         boolean isAllowed) {
 
-    /** Whether it says something about this caller, whatever the operation. */
+    /** Whether the ACL applies to this caller, regardless of the operation. */
     boolean isAbout(Caller caller, Account account) {
         boolean isOfGroup =
                 principal.type().equals(Principal.GROUP)
@@ -28,7 +27,8 @@ public record Acl(
     }
 
     /**
-     * Whether it decides about that operation: what allows more implies less, a denial does not.
+     * Whether the ACL applies to that operation. An allow ACL also covers implied operations, and a
+     * deny ACL does not.
      */
     boolean decides(Operation asked) {
         return isAllowed

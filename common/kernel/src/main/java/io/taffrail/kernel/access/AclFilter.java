@@ -3,11 +3,10 @@ package io.taffrail.kernel.access;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects ACLs, as Kafka's filters do. What is null does not matter.
- *
- * @param patterns which of them to compare the name with
- * @param name of the resource, or the beginning that an ACL has
- * @param isAllowed whether it allows or denies
+ * Selects ACLs, as Kafka's filters do. A null field matches anything.
+ * @param patterns the pattern types to compare the name with
+ * @param name the resource name, or the prefix of an ACL
+ * @param isAllowed whether the ACL allows or denies
  */
 public record AclFilter(
         @Nullable ResourceKind kind,
@@ -18,15 +17,15 @@ public record AclFilter(
         @Nullable Operation operation,
         @Nullable Boolean isAllowed) {
 
-    /** Every ACL. */
+    /** Matches every ACL. */
     public static final AclFilter ALL =
             new AclFilter(null, Patterns.ANY, null, null, null, null, null);
 
-    /** How the name of a filter is compared with those of ACLs; under Kafka's numbers. */
+    /** How the filter's name is compared with those of ACLs, with Kafka's codes. */
     public enum Patterns {
-        /** The ACL has that name, with a prefix or without. */
+        /** The ACL has exactly that name, as a literal or as a prefix. */
         ANY(1),
-        /** The ACL is about the resource of that name, if only by a prefix. */
+        /** The ACL applies to the resource of that name, including through a prefix. */
         MATCH(2),
         LITERAL(3),
         PREFIXED(4);
@@ -37,13 +36,13 @@ public record AclFilter(
             this.code = code;
         }
 
-        /** As requests and stored metadata have it; never changes. */
+        /** The code in requests and stored metadata. It must never change. */
         public int code() {
             return code;
         }
 
         /**
-         * @throws IllegalArgumentException for a number that is none of them
+         * @throws IllegalArgumentException if the code is unknown
          */
         public static Patterns of(int code) {
             for (Patterns patterns : values()) {
@@ -55,7 +54,7 @@ public record AclFilter(
         }
     }
 
-    /** Selects that ACL alone. */
+    /** A filter that matches only that ACL. */
     public static AclFilter of(Acl acl) {
         ResourcePattern resource = acl.resource();
         return new AclFilter(

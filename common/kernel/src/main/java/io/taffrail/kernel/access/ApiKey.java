@@ -1,11 +1,11 @@
 package io.taffrail.kernel.access;
 
 /**
- * A secret by which a program signs in over HTTP as a user.
- *
- * @param id shown to people, and the first part of the key
- * @param secretHash SHA-256 of the rest, in Base64; it is random, so that it needs no salt
- * @param expiresMs {@link #NEVER}, or when it ends
+ * A secret with which a program authenticates as a user over HTTP.
+ * @param id the public first part of the key
+ * @param secretHash the SHA-256 of the rest in Base64, which needs no salt because the secret is
+ * random
+ * @param expiresMs the expiry time, or {@link #NEVER}
  * @param lastUsedMs 0 if unknown; updated at most once an hour
  */
 public record ApiKey(
@@ -20,7 +20,7 @@ public record ApiKey(
 
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** As keys are stored below level 6. */
+    /** A key as it is stored below feature level 6. */
     public ApiKey(String id, String user, String secretHash, long createdMs, long expiresMs) {
         this(id, user, secretHash, createdMs, expiresMs, "", Origin.NONE, 0);
     }
@@ -39,7 +39,7 @@ public record ApiKey(
         return new ApiKey(id, user, secretHash, createdMs, expiresMs, label, origin, nowMs);
     }
 
-    /** It does not belong into logs either. */
+    /** Omits the hash, which must not be logged. */
     @Override
     public String toString() {
         return "key " + id + " of " + user;

@@ -3,10 +3,9 @@ package io.taffrail.kernel.access;
 import java.util.Set;
 
 /**
- * Whose request it is, at whatever door it came in.
- *
- * @param host the address that it came from, such as {@code 10.0.0.7}
- * @param groups those that the caller's token names; {@link Account} has the others
+ * The origin of a request, through any API.
+ * @param host the client's address, such as {@code 10.0.0.7}
+ * @param groups the groups in the caller's token; {@link Account} has the others
  */
 public record Caller(Principal principal, String host, Set<String> groups) {
 

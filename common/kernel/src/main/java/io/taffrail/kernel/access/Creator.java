@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Creator(Caller caller, long authorizedMs) {
 
-    /** How a node treats clients without credentials, and so the work that they have stored. */
+    /** How a node treats clients without credentials, and the work that they have stored. */
     public enum Unauthenticated {
         /** While a cluster is being secured. */
         UNRESTRICTED,
@@ -30,7 +30,7 @@ public record Creator(Caller caller, long authorizedMs) {
         return caller.isNode() || caller.principal().equals(Principal.ANONYMOUS);
     }
 
-    /** Whose permissions apply to the work. */
+    /** The caller whose permissions apply to the work. */
     public Caller runsAs(Unauthenticated policy) {
         if (!isUnauthenticated()) {
             return caller;
@@ -41,7 +41,7 @@ public record Creator(Caller caller, long authorizedMs) {
     }
 
     /**
-     * Why the work must not run, whatever the ACLs allow, or null. A new password does not stop it.
+     * Why the work must not run regardless of ACLs, or null. A password change does not stop it.
      */
     public @Nullable String objection(Unauthenticated policy, AccessImage users) {
         if (isUnauthenticated() && policy == Unauthenticated.REJECTED) {

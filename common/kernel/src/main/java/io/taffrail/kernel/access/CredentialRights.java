@@ -2,7 +2,7 @@ package io.taffrail.kernel.access;
 
 import org.jspecify.annotations.Nullable;
 
-/** Who may set another user's credentials, and so act as that user. */
+/** Decides who may set another user's credentials, which allows acting as that user. */
 public final class CredentialRights {
 
     private CredentialRights() {}

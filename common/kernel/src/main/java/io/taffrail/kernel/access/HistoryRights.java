@@ -2,7 +2,7 @@ package io.taffrail.kernel.access;
 
 import org.jspecify.annotations.Nullable;
 
-/** Which lines of the history a user who may describe the cluster sees. */
+/** Decides which history entries are visible to a user who may describe the cluster. */
 public final class HistoryRights {
 
     private HistoryRights() {}

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses that an ACL is about: one, a range in CIDR notation, or all. */
+/** The addresses that an ACL applies to: one address, a range in CIDR notation, or all. */
 public final class HostRange {
 
     private static final String ALL = "*";
@@ -28,7 +28,10 @@ public final class HostRange {
         return bits >= 0 && bits <= base.length * Byte.SIZE && startWithSame(address, base, bits);
     }
 
-    /** Whether it can be in an ACL: a name is none, since requests come from addresses. */
+    /**
+     * Whether the range is valid in an ACL. Host names are not, because requests are matched by
+     * address.
+     */
     public static boolean isValid(String range) {
         if (range.equals(ALL)) {
             return true;
@@ -39,12 +42,15 @@ public final class HostRange {
         return base != null && bits >= 0 && bits <= base.length * Byte.SIZE;
     }
 
-    /** Whether it is one address, such as {@code 10.0.0.7}. */
+    /** Whether the text is a single address, such as {@code 10.0.0.7}. */
     public static boolean isAddress(String text) {
         return bytes(text) != null;
     }
 
-    /** Where a verdict can change: the first address of a valid range, and the first after it. */
+    /**
+     * The addresses at which a decision can change: the first of a valid range, and the first after
+     * it.
+     */
     static List<String> boundaries(String range) {
         String[] parts = range.split("/", 2);
         byte[] base = bytes(parts[0]);
@@ -80,7 +86,7 @@ public final class HostRange {
         return true;
     }
 
-    /** Null for what is not an address. */
+    /** Null if the text is not an address. */
     private static byte @Nullable [] bytes(String address) {
         try {
             return InetAddress.ofLiteral(address).getAddress();

@@ -8,8 +8,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An API key as a program sends it, {@code ID.SECRET}: letters, digits, {@code -} and {@code _} on
- * both sides of the dot. A user who makes it shows it once; of the secret only a hash is kept.
+ * An API key as a client sends it: {@code ID.SECRET}, with letters, digits, {@code -} and {@code _}
+ * on both sides of the dot. It is shown once when it is created, and only a hash of the secret is
+ * stored.
  */
 public record KeyText(String id, String secret) {
 
@@ -18,13 +19,13 @@ public record KeyText(String id, String secret) {
     private static final String FORM = "[A-Za-z0-9_-]+\\.[A-Za-z0-9_-]+";
 
     /**
-     * @param random which no one can foresee, such as a {@link java.security.SecureRandom}
+     * @param random an unpredictable source, such as a {@link java.security.SecureRandom}
      */
     public static KeyText make(RandomGenerator random) {
         return new KeyText(text(random, ID_BYTES), text(random, SECRET_BYTES));
     }
 
-    /** Null for a text that is no key. */
+    /** Returns null if the text is not a key. */
     public static @Nullable KeyText parse(String text) {
         if (!text.matches(FORM)) {
             return null;
@@ -33,12 +34,12 @@ public record KeyText(String id, String secret) {
         return new KeyText(text.substring(0, dot), text.substring(dot + 1));
     }
 
-    /** What the cluster keeps of it. */
+    /** The form in which the cluster stores the key. */
     public ApiKey kept(String user, long createdMs, long expiresMs) {
         return new ApiKey(id, user, secretHash(), createdMs, expiresMs);
     }
 
-    /** Whether it is the key that was kept, and has not ended. */
+    /** Whether this key matches the stored one, and has not expired. */
     public boolean opens(ApiKey kept, long nowMs) {
         boolean isRight =
                 MessageDigest.isEqual(bytes(secretHash()), bytes(kept.secretHash()))
@@ -65,12 +66,12 @@ public record KeyText(String id, String secret) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** What a client sends. */
+    /** The key as a client sends it. */
     public String text() {
         return id + "." + secret;
     }
 
-    /** Without the secret, which does not belong into logs. */
+    /** Omits the secret, which must not be logged. */
     @Override
     public String toString() {
         return "key " + id;

@@ -3,7 +3,7 @@ package io.taffrail.kernel.access;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What can be done with a resource, under Kafka's names and numbers. */
+/** The operations on a resource, with Kafka's names and codes. */
 public enum Operation {
     ALL(2),
     READ(3),
@@ -26,13 +26,13 @@ public enum Operation {
         this.code = code;
     }
 
-    /** As requests and stored metadata have it; never changes. */
+    /** The code in requests and stored metadata. It must never change. */
     public int code() {
         return code;
     }
 
     /**
-     * @throws IllegalArgumentException for a number that is none of them
+     * @throws IllegalArgumentException if the code is unknown
      */
     public static Operation of(int code) {
         for (Operation operation : values()) {
@@ -43,7 +43,7 @@ public enum Operation {
         throw new IllegalArgumentException("unknown operation " + code);
     }
 
-    /** A user who may do one of these may do this as well: to read a topic is to know of it. */
+    /** The operations whose permission implies this one. For example, READ implies DESCRIBE. */
     Set<Operation> impliedBy() {
         return switch (this) {
             case DESCRIBE -> EnumSet.of(DESCRIBE, READ, WRITE, DELETE, ALTER, ALL);

@@ -9,13 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What an API key, a browser token or a login was derived from. It is valid only as long as that
- * is.
- *
+ * The credential from which an API key, a browser token or a login was derived. The derived
+ * credential is valid only as long as its origin.
  * @param reference the fingerprint of the password, or the id of the API key
- * @param session the id of the dashboard login that it came through, or empty
- * @param issuedMs when an external issuer vouched for the user
- * @param groups the groups that the external issuer named
+ * @param session the id of the dashboard session through which it was created, or empty
+ * @param issuedMs when an external issuer authenticated the user
+ * @param groups the groups that the external issuer listed
  */
 public record Origin(
         Kind kind, String reference, String session, long issuedMs, Set<String> groups) {
@@ -35,7 +34,7 @@ public record Origin(
         groups = Set.copyOf(groups);
     }
 
-    /** The user's present password. */
+    /** The user's current password. */
     public static Origin password(AccessImage users, String user) {
         return new Origin(Kind.PASSWORD, fingerprint(users.credentials(user)), "", 0, Set.of());
     }
@@ -53,7 +52,8 @@ public record Origin(
     }
 
     /**
-     * Whether it has not been revoked. A key's own origin needs no check: it is deleted with it.
+     * Whether the origin has not been revoked. A key's own origin needs no check, because the key
+     * is deleted with it.
      */
     public boolean holds(AccessImage users, String user) {
         Account account = users.account(user);

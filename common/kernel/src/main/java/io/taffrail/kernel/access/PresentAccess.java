@@ -3,8 +3,8 @@ package io.taffrail.kernel.access;
 import java.util.function.Supplier;
 
 /**
- * What a caller may do by the rules that hold when it is asked. For what lasts longer than a
- * request, such as a stream: rights are withdrawn meanwhile.
+ * A caller's permissions under the rules in effect at each check. For operations that outlast a
+ * request, such as streams, during which permissions can be revoked.
  */
 public final class PresentAccess implements Access {
 
@@ -15,7 +15,7 @@ public final class PresentAccess implements Access {
     private record Judged(AccessRules rules, Access access) {}
 
     /**
-     * @param rules the same object as long as nothing about them changes
+     * @param rules returns the same object as long as the rules do not change
      */
     public PresentAccess(Supplier<AccessRules> rules, Caller caller) {
         this.rules = rules;

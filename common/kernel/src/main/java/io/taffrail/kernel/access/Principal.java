@@ -2,16 +2,16 @@ package io.taffrail.kernel.access;
 
 import java.util.Comparator;
 
-/** Who sends a request, in Kafka's spelling: {@code User:alice}. */
+/** The sender of a request, in Kafka's notation: {@code User:alice}. */
 public record Principal(String type, String name) implements Comparable<Principal> {
 
     public static final String USER = "User";
     public static final String GROUP = "Group";
 
-    /** A client that was not asked who it is. */
+    /** An unauthenticated client. */
     public static final Principal ANONYMOUS = user("ANONYMOUS");
 
-    /** A client without credentials in transition mode, which keeps the access that it had. */
+    /** A client without credentials in transition mode, which keeps its previous access. */
     public static final Principal UNSIGNED = node("unsigned");
 
     /** In an ACL: all users. */
@@ -26,13 +26,13 @@ public record Principal(String type, String name) implements Comparable<Principa
         return new Principal(USER, name);
     }
 
-    /** A node of this cluster, which has proved that it is one. */
+    /** An authenticated node of this cluster. */
     public static Principal node(String name) {
         return new Principal(NODE, name);
     }
 
     /**
-     * @throws IllegalArgumentException when the text has no type or no name
+     * @throws IllegalArgumentException if the text has no type or no name
      */
     public static Principal parse(String text) {
         int colon = text.indexOf(':');

@@ -6,18 +6,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a quota is for, as in Kafka: a user, a client id, a client id of a user, or an address. Each
- * part is null when it does not matter.
+ * The subject of a quota, as in Kafka: a user, a client ID, a user's client ID, or an IP address.
+ * Parts that do not apply are null.
  */
 public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nullable String ip)
         implements Comparable<QuotaEntity> {
 
     private static final int CLIENT_ID_KEPT = 128;
 
-    /** In place of a name: all that have no quota of their own. */
+    /** Used in place of a name: the default for all without a quota of their own. */
     public static final String DEFAULT = "";
 
-    /** What holds for a client: the value of the nearest entity which has one; null without any. */
+    /** The quota for a client, from the most specific entity that has one; null if none does. */
     static @Nullable QuotaLimit nearest(
             Map<QuotaEntity, ? extends Map<String, Double>> quotas,
             String user,
@@ -38,14 +38,16 @@ public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nul
         return null;
     }
 
-    /** A node remembers it for as long as it counts the client's use. */
+    /**
+     * Limits the length, because a node keeps the ID for as long as it tracks the client's usage.
+     */
     private static String shortened(String clientId) {
         return clientId.length() <= CLIENT_ID_KEPT
                 ? clientId
                 : clientId.substring(0, CLIENT_ID_KEPT) + "#" + clientId.hashCode();
     }
 
-    /** The same for an address. */
+    /** The quota for an IP address, or null. */
     static @Nullable QuotaLimit ofAddress(
             Map<QuotaEntity, ? extends Map<String, Double>> quotas, String address, String key) {
         for (String ip : List.of(address, DEFAULT)) {
@@ -75,7 +77,7 @@ public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nul
         return sortText().compareTo(other.sortText());
     }
 
-    /** As {@code kafka-configs} names it. */
+    /** The notation of {@code kafka-configs}. */
     @Override
     public String toString() {
         var words = new ArrayList<String>();

@@ -2,15 +2,15 @@ package io.taffrail.kernel.access;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a quota limits, under Kafka's names. */
+/** The quota types, with Kafka's names. */
 public enum QuotaKey {
     PRODUCER_BYTE_RATE("producer_byte_rate", false, true),
     CONSUMER_BYTE_RATE("consumer_byte_rate", false, true),
-    /** The time of threads, where 100 is all of one. */
+    /** Thread time, where 100 is one full thread. */
     REQUEST_PERCENTAGE("request_percentage", false, false),
-    /** Partitions created or deleted in a second. */
+    /** Partitions created or deleted per second. */
     CONTROLLER_MUTATION_RATE("controller_mutation_rate", false, false),
-    /** Connections opened in a second. */
+    /** Connections opened per second. */
     CONNECTION_CREATION_RATE("connection_creation_rate", true, true);
 
     private final String wireName;
@@ -23,22 +23,22 @@ public enum QuotaKey {
         this.isWhole = isWhole;
     }
 
-    /** As requests and stored metadata have it; never changes. */
+    /** The name in requests and stored metadata; it must not change. */
     public String wireName() {
         return wireName;
     }
 
-    /** Whether it is for addresses, and not for users and client ids. */
+    /** Whether it applies to IP addresses instead of users and client IDs. */
     public boolean isOfAddresses() {
         return isOfAddresses;
     }
 
-    /** Whether its value has no fraction. */
+    /** Whether its value must be an integer. */
     public boolean isWhole() {
         return isWhole;
     }
 
-    /** Null for a name that is none of them. */
+    /** Null for an unknown name. */
     public static @Nullable QuotaKey of(String wireName) {
         for (QuotaKey key : values()) {
             if (key.wireName.equals(wireName)) {

@@ -1,9 +1,8 @@
 package io.taffrail.kernel.access;
 
 /**
- * The quota that holds for a client.
- *
- * @param sharers who shares it, under their own names: a quota of a user is one for all of the
- *     user's clients, and a default gives each one of its own
+ * The quota that applies to a client.
+ * @param sharers the entity that shares it, with defaults replaced by actual names: a user's quota
+ * is shared by all of the user's clients, and a default gives each entity its own quota
  */
 public record QuotaLimit(QuotaEntity sharers, double value) {}

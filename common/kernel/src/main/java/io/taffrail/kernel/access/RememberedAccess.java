@@ -4,12 +4,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers what the rules said about topics, which each produce and fetch asks again. It holds for
- * one set of rules, and so is thrown away with them.
+ * Caches authorization decisions for topics, which every produce and fetch request repeats. It is
+ * valid for one set of rules and is discarded with them.
  */
 public final class RememberedAccess implements Access {
 
-    /** A client that asks for more topics than that is not helped by remembering. */
+    /** Caching does not help a client that uses more topics than this. */
     private static final int ANSWERS_MAX = 10_000;
 
     private final Access rules;

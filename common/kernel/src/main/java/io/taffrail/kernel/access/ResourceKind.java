@@ -1,6 +1,6 @@
 package io.taffrail.kernel.access;
 
-/** What ACLs are about, under Kafka's names and numbers. */
+/** The ACL resource types, with Kafka's names and codes. */
 public enum ResourceKind {
     TOPIC(2),
     GROUP(3),
@@ -9,7 +9,7 @@ public enum ResourceKind {
     DELEGATION_TOKEN(6),
     USER(7);
 
-    /** The name of the only resource of the kind {@link #CLUSTER}. */
+    /** The name of the only resource of type {@link #CLUSTER}. */
     public static final String CLUSTER_NAME = "kafka-cluster";
 
     private final int code;
@@ -18,13 +18,13 @@ public enum ResourceKind {
         this.code = code;
     }
 
-    /** As requests and stored metadata have it; never changes. */
+    /** The code in requests and stored metadata; it must not change. */
     public int code() {
         return code;
     }
 
     /**
-     * @throws IllegalArgumentException for a number that is none of them
+     * @throws IllegalArgumentException for an unknown code
      */
     public static ResourceKind of(int code) {
         for (ResourceKind kind : values()) {

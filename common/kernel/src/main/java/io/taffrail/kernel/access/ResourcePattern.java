@@ -3,11 +3,9 @@ package io.taffrail.kernel.access;
 import java.util.Comparator;
 
 /**
- * The resources that an ACL is about.
- *
- * @param isPrefix whether it is about all whose names begin so, and not only about the one of that
- *     name
- * @param name {@link #ANY} without a prefix stands for all
+ * The resources that an ACL applies to.
+ * @param isPrefix whether it matches all names with this prefix instead of one literal name
+ * @param name a literal {@link #ANY} matches all resources
  */
 public record ResourcePattern(ResourceKind kind, boolean isPrefix, String name)
         implements Comparable<ResourcePattern> {
@@ -31,12 +29,12 @@ public record ResourcePattern(ResourceKind kind, boolean isPrefix, String name)
         return !isPrefix && name.equals(ANY);
     }
 
-    /** Whether it is about the resource of that name. */
+    /** Whether it matches the resource of that name. */
     public boolean covers(String resource) {
         return isPrefix ? resource.startsWith(name) : isAny() || resource.equals(name);
     }
 
-    /** Whether it is about all resources that the other is about. */
+    /** Whether it matches all resources that the other pattern matches. */
     boolean coversAll(ResourcePattern other) {
         return isAny() || (isPrefix || !other.isPrefix) && !other.isAny() && covers(other.name);
     }

@@ -1,6 +1,6 @@
 package io.taffrail.kernel.access;
 
-/** The access of a node or a super user, and of everybody where there are no rules. */
+/** Unrestricted access: for nodes and super users, and for everyone if there is no authorizer. */
 record ToEverything(Caller caller) implements Access {
 
     @Override

@@ -3,25 +3,24 @@ package io.taffrail.kernel.access;
 import java.util.List;
 
 /**
- * Whether a caller may do something, and why.
- *
- * @param acls those that decide; without a decision, all about the resource
+ * An authorization decision and its reason.
+ * @param acls the deciding ACLs or, if none decides, all ACLs of the resource
  */
 public record Verdict(boolean isAllowed, Reason reason, List<Acl> acls) {
 
-    /** What decides. */
+    /** The reason for the decision. */
     public enum Reason {
-        /** No one decides: everybody may do everything. */
+        /** There is no authorizer, so everything is allowed. */
         NO_AUTHORIZER,
-        /** To super users and nodes, no ACL applies. */
+        /** ACLs do not apply to super users and nodes. */
         SUPER_USER,
-        /** No ACL is about the resource, and {@code allow.everyone.if.no.acl.found} decides. */
+        /** The resource has no ACL, so {@code allow.everyone.if.no.acl.found} decides. */
         NO_ACL,
         /** An ACL denies it. */
         DENIED,
         /** ACLs allow it. */
         ALLOWED,
-        /** There are ACLs about the resource, and none allows it. */
+        /** The resource has ACLs, but none allows it. */
         NOT_ALLOWED
     }
 

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A standing order to send a topic's records to a URL on behalf of a user.
- *
+ * A webhook, which sends a topic's records to a URL on behalf of a user.
  * @param revision identifies this definition, and is replaced by every change
  * @param authorizedMs when the creator last confirmed the URL
  * @param secrets the current one first
@@ -22,7 +21,7 @@ public record Webhook(
 
     public static final int COUNT_MAX = 1_000;
 
-    /** It names the topic, so a webhook outlives it, as an ACL does. */
+    /** Refers to the topic by name, so a webhook outlives its topic, as an ACL does. */
     public record Id(String topic, String name) implements Comparable<Id> {
 
         /** The share group of the webhook's queue. Neither name can contain a colon. */

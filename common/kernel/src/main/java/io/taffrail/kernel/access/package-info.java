@@ -1,6 +1,7 @@
 /**
- * Who may do what: users, their credentials, ACLs and quotas as values, and the one rule that every
- * door asks ({@link io.taffrail.kernel.access.AccessRules}). No thread owns anything here.
+ * Authorization: users, credentials, ACLs and quotas as immutable values, and the single rule set
+ * that every API checks ({@link io.taffrail.kernel.access.AccessRules}). Nothing here is confined
+ * to a thread.
  */
 @NullMarked
 package io.taffrail.kernel.access;

@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of {@link RebalanceConfigs#MEMBERS}: a process with all three roles. Entries are only
- * appended. The first entry with a broker id owns that id, and the last with an address owns that
+ * appended. The first entry with a broker ID owns that ID, and the last with an address owns that
  * address.
- *
- * @param port of its controller's quorum listener
+ * @param port the port of its controller's quorum listener
  */
 public record JoinedNode(int brokerId, String host, int port) {
 

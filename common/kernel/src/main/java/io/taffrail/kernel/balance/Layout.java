@@ -65,7 +65,7 @@ final class Layout {
             return !hosts.contains(host) && (bytes <= host.freeBytes || wasOn(host));
         }
 
-        /** A move must not crowd a rack more than the one that the replica leaves. */
+        /** A move must not leave more replicas in the target rack than the source rack had. */
         boolean mayMove(Host from, Host to) {
             return inRack(to.rack, from) <= inRack(from.rack, from) && fits(to);
         }
@@ -121,7 +121,7 @@ final class Layout {
         account(item, to, 1);
     }
 
-    /** Back to the replicas that the partition has. */
+    /** Restores the partition's original replicas. */
     void restore(Item item, List<Host> hosts) {
         item.hosts.forEach(host -> account(item, host, -1));
         item.hosts.clear();

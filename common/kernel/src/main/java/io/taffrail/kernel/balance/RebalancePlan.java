@@ -45,7 +45,7 @@ public record RebalancePlan(List<Move> moves, List<Partition> unplaced) {
         }
     }
 
-    /** New replicas for a partition, or only another order. */
+    /** New replicas for a partition, or only a new order. */
     public record Move(Partition partition, List<Integer> target) {
 
         public List<Integer> added() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RebalancePlanner {
 
-    /** Brokers are even if their bytes differ by at most this share of the average. */
+    /** Brokers are balanced if their bytes differ by at most this fraction of the average. */
     public static final double TOLERANCE = 0.2;
 
     /** A smaller difference is never worth copying data. */

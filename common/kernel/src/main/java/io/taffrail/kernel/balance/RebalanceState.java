@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rebalance in progress. Its moves are ordinary reassignments.
- *
- * @param bytes to copy, as planned
- * @param replicationFactor that the rebalance raises all topics to, or 0
- * @param minInSync the cluster's {@code min.insync.replicas} afterwards, or 0 to leave it
+ * @param bytes the planned number of bytes to copy
+ * @param replicationFactor the factor to which the rebalance raises all topics, or 0
+ * @param minInSync the cluster's {@code min.insync.replicas} afterwards, or 0 to leave it unchanged
  * @param isSubmitted whether the controller has received all reassignments
  */
 public record RebalanceState(
@@ -75,7 +74,7 @@ public record RebalanceState(
                 .toList();
     }
 
-    /** This rebalance, extended by the moves of a further plan. */
+    /** This rebalance, extended by the moves of an additional plan. */
     public RebalanceState extendedBy(RebalanceState next) {
         return new RebalanceState(
                 startedMs,

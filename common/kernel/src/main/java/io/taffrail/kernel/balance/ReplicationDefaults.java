@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The changes that keep the defaults of new topics, including internal ones, in step with a resize.
- */
+/** The changes that adapt the defaults of new topics, including internal ones, to a resize. */
 public final class ReplicationDefaults {
 
     private static final List<String> FACTORS =
@@ -51,7 +49,7 @@ public final class ReplicationDefaults {
         return changes;
     }
 
-    /** The settings that need more brokers than that. */
+    /** The settings that require more brokers than that. */
     public static Map<String, String> loweredTo(EffectiveConfigs now, int brokers) {
         Map<String, String> changes = targets(brokers, brokers, brokers);
         changes.keySet()

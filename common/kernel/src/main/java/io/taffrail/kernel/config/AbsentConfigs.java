@@ -6,14 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's broker settings that ask for something that Taffrail does otherwise, or does not have.
- * Who gives one is told so, because it would be missed.
+ * Kafka broker settings for features that Taffrail implements differently or does not have. Setting
+ * one is reported, because the user would expect an effect.
  */
 final class AbsentConfigs {
 
     /**
-     * @param names beginnings of names; one that ends in a dot stands for all that begin so, any
-     *     other for itself
+     * @param names setting names; one that ends in a dot is a prefix
      */
     private record Absence(List<String> names, String remedy) {
 
@@ -150,14 +149,14 @@ final class AbsentConfigs {
 
     private AbsentConfigs() {}
 
-    /** The names, or their beginnings, by what to do instead. */
+    /** The names and prefixes, grouped by remedy. */
     static Map<String, List<String>> byRemedy() {
         var names = new LinkedHashMap<String, List<String>>();
         ABSENCES.forEach(absence -> names.put(absence.remedy(), absence.names()));
         return names;
     }
 
-    /** What to do instead, or null when the name is none of these. */
+    /** What to do instead, or null if the setting is not one of these. */
     static @Nullable String remedy(String name) {
         return ABSENCES.stream()
                 .filter(absence -> absence.covers(name))

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whether there are rules for users, and to whom none applies. A node goes by its own file and by
- * those of the controllers: what one of them closes is closed.
+ * The settings that enable authorization and define super users. A node applies both its own
+ * configuration file and the controllers': if either enables the authorizer, it is enabled.
  */
 public final class AccessConfigs {
 
@@ -25,7 +25,7 @@ public final class AccessConfigs {
     public static final String SUPER_USERS = "super.users";
     public static final String ALLOW_EVERYONE_IF_NO_ACL_FOUND = "allow.everyone.if.no.acl.found";
 
-    /** Kafka's name of its authorizer; here it is a word, and no class is loaded. */
+    /** The class name of Kafka's authorizer. It is only a keyword; no class is loaded. */
     public static final String STANDARD_AUTHORIZER =
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
@@ -64,8 +64,7 @@ public final class AccessConfigs {
     }
 
     /**
-     * The rules that hold on a node.
-     *
+     * The access rules in effect on a node.
      * @param properties the settings in the node's properties file
      */
     public static AccessRules rules(MetadataImage image, Map<String, String> properties) {
@@ -90,7 +89,7 @@ public final class AccessConfigs {
     }
 
     /**
-     * @throws IllegalArgumentException naming what is no principal
+     * @throws IllegalArgumentException naming the invalid principal
      */
     public static Set<Principal> superUsers(String list) {
         Set<Principal> principals = new HashSet<>();

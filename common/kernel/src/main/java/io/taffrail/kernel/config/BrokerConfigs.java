@@ -11,7 +11,7 @@ import static io.taffrail.kernel.config.ConfigType.STRING;
 
 import io.taffrail.kernel.config.ConfigKey.Synonym;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a broker: the defaults of topics, each under the name that Kafka gives it, a few
- * of its own, and those of coordinators. What Kafka has and Taffrail does not need is listed as
- * having no effect. What would be missed is not listed, so that setting it is refused instead of
- * forgotten.
+ * The broker settings: topic defaults under Kafka's names, a few settings of the broker itself, and
+ * those of coordinators. Kafka settings that Taffrail does not need are listed as having no effect.
+ * Unsupported settings whose effect would be missed are not listed, so that they are rejected
+ * instead of ignored.
  */
 public final class BrokerConfigs {
 
@@ -52,7 +52,8 @@ public final class BrokerConfigs {
     public static final String REPLICA_SELECTOR_CLASS = "replica.selector.class";
 
     /**
-     * Kafka's names of its two selectors (KIP-392); here they are words, and no class is loaded.
+     * The class names of Kafka's two selectors (KIP-392). They are only keywords; no class is
+     * loaded.
      */
     public static final String RACK_AWARE_SELECTOR =
             "org.apache.kafka.common.replica.RackAwareReplicaSelector";
@@ -68,14 +69,14 @@ public final class BrokerConfigs {
     }
 
     /**
-     * The setting, also when the name says for which listener it is, as in {@code
+     * Finds a setting, even if its name has a listener prefix, as in {@code
      * listener.name.clients.ssl.client.auth}.
      */
     public static @Nullable ConfigKey find(String name) {
         return CATALOGUE.find(ListenerConfigs.general(name));
     }
 
-    /** The setting of that name, which must exist: for names that are constants in our code. */
+    /** The setting of that name, which must exist. For names that are constants in the code. */
     public static ConfigKey key(String name) {
         ConfigKey key = CATALOGUE.find(name);
         if (key == null) {
@@ -84,12 +85,12 @@ public final class BrokerConfigs {
         return key;
     }
 
-    /** Whether that broker is drained: it leads no partition that another one can lead. */
+    /** Whether that broker is drained: it leads no partition that another broker can lead. */
     public static boolean isDraining(MetadataImage image, int nodeId) {
         return Boolean.parseBoolean(image.configs(ConfigResource.broker(nodeId)).get(BROKER_DRAIN));
     }
 
-    /** The first refusal among these settings, or nothing when all may be set. */
+    /** The first rejection among these settings, or empty if all are valid. */
     public static Optional<Rejected> refusal(Map<String, String> settings) {
         for (var setting : settings.entrySet()) {
             ConfigKey key = find(setting.getKey());
@@ -104,7 +105,7 @@ public final class BrokerConfigs {
         return Optional.empty();
     }
 
-    /** The first refusal among settings that are to change while brokers run, or nothing. */
+    /** The first rejection among settings that are to be changed dynamically, or empty. */
     public static Optional<Rejected> refusalOfChange(Map<String, String> settings) {
         for (String name : settings.keySet()) {
             ConfigKey key = find(name);
@@ -126,7 +127,7 @@ public final class BrokerConfigs {
     }
 
     private static Optional<Rejected> refused(String message, Object... values) {
-        return Optional.of(new Rejected(Rejection.INVALID_CONFIG, message.formatted(values)));
+        return Optional.of(new Rejected(ErrorCode.INVALID_CONFIG, message.formatted(values)));
     }
 
     private static ConfigCatalogue catalogue() {
@@ -270,14 +271,14 @@ public final class BrokerConfigs {
     }
 
     /**
-     * The setting, and those that set the same in other units: {@code log.retention.ms} and {@code
+     * The setting and its synonyms in other units, such as {@code log.retention.ms} and {@code
      * log.retention.hours}.
      */
     public static Set<String> synonyms(String name) {
         return synonymsOf(name).stream().map(Synonym::name).collect(Collectors.toSet());
     }
 
-    /** As {@link #synonyms}, the strongest first. */
+    /** Like {@link #synonyms}, in order of precedence. */
     public static List<Synonym> synonymsOf(String name) {
         for (ConfigKey topicKey : TopicConfigs.all().keys()) {
             if (topicKey.brokerSynonyms().stream().anyMatch(each -> each.name().equals(name))) {
@@ -308,7 +309,10 @@ public final class BrokerConfigs {
                 .orElseThrow();
     }
 
-    /** For a candidate of a topic's setting, whose value is in the topic's unit. */
+    /**
+     * Converts a candidate's value from the topic setting's unit to the unit of the candidate's own
+     * name.
+     */
     public static String inOwnUnit(ConfigValue.Candidate candidate) {
         String first = synonymsOf(candidate.name()).getFirst().name();
         return Objects.requireNonNullElse(
@@ -316,8 +320,8 @@ public final class BrokerConfigs {
     }
 
     /**
-     * What a controller's file says for all nodes: nothing of its own listeners, whose settings
-     * hold secrets.
+     * The settings in a controller's file that apply to all nodes. Its listener settings are
+     * excluded, because they contain secrets.
      */
     public static Map<String, String> ofCluster(Map<String, String> properties) {
         Map<String, String> known = known(properties);
@@ -325,7 +329,7 @@ public final class BrokerConfigs {
         return known;
     }
 
-    /** Only those of the properties that this catalogue takes, as all builds write them. */
+    /** The properties that this catalogue accepts, in canonical form. */
     public static Map<String, String> known(Map<String, String> properties) {
         var known = new HashMap<String, String>();
         properties.forEach((name, value) -> {

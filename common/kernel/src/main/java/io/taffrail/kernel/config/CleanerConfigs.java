@@ -11,9 +11,9 @@ import static io.taffrail.kernel.config.ConfigType.LONG;
 import java.util.List;
 
 /**
- * How a broker compacts logs, with the names, types, defaults and bounds of Kafka 4.3, which calls
- * its compactor the log cleaner. What is compacted, and when, each topic says for itself ({@link
- * TopicConfigs}).
+ * The broker's compaction settings, with the names, types, defaults and limits of Kafka 4.3, which
+ * calls its compactor the log cleaner. Each topic's settings determine what is compacted and when
+ * ({@link TopicConfigs}).
  */
 public final class CleanerConfigs {
 

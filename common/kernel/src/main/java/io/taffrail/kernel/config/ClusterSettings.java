@@ -25,7 +25,7 @@ public final class ClusterSettings {
     public static final ConfigResource RESOLVED = resource("cluster");
 
     /**
-     * @param brokers their ids, by the value that they have
+     * @param brokers the broker IDs, grouped by their value
      */
     public record Conflict(String name, Map<String, List<Integer>> brokers, String applied) {
 
@@ -63,7 +63,7 @@ public final class ClusterSettings {
 
     private ClusterSettings() {}
 
-    /** Holds what the broker was last started with. */
+    /** Holds the settings that the broker was last started with. */
     public static ConfigResource declaredBy(int brokerId) {
         return resource("declared/" + brokerId);
     }
@@ -88,7 +88,7 @@ public final class ClusterSettings {
         return image.featureLevel(RulesLevels.FEATURE) >= RulesLevels.CLUSTER_SETTINGS;
     }
 
-    /** The data settings among a node's properties, each under its strongest name. */
+    /** The data settings among a node's properties, each under its highest-precedence name. */
     public static Map<String, String> declaredIn(Map<String, String> properties) {
         var declared = new TreeMap<String, String>();
         DataSetting.ALL.forEach(
@@ -120,7 +120,8 @@ public final class ClusterSettings {
     }
 
     /**
-     * By broker id. Only a node with all roles has a say in what controllers and gateways apply.
+     * By broker ID. Only nodes with all roles affect the settings that controllers and gateways
+     * apply.
      */
     private static Map<Integer, @Nullable String> values(MetadataImage image, DataSetting setting) {
         String members =
@@ -182,7 +183,7 @@ public final class ClusterSettings {
         return conflicts;
     }
 
-    /** The brokers whose logs use another value than a new broker's would. */
+    /** The brokers whose logs use a different value than a new broker's would. */
     public static List<BrokerOverride> overrides(MetadataImage image) {
         Map<String, String> cluster = staticValues(image);
         cluster.putAll(declaredIn(image.configs(ConfigResource.ALL_BROKERS)));

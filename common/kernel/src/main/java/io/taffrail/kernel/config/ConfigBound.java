@@ -4,30 +4,30 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** What a value must satisfy beyond being of its type. */
+/** A constraint on a setting's value, in addition to its type. */
 public sealed interface ConfigBound {
 
     /** Any value of the type. */
     record Any() implements ConfigBound {}
 
-    /** A number from {@code min} to {@code max}, both included. */
+    /** A number from {@code min} to {@code max}, inclusive. */
     record Range(double min, double max) implements ConfigBound {}
 
-    /** One of these words; a list may have several, each of them one of these. */
+    /** One of these values. Each element of a list must be one of them. */
     record OneOf(List<String> allowed) implements ConfigBound {
         public OneOf {
             allowed = List.copyOf(allowed);
         }
     }
 
-    /** A list that may be empty, each of its words one of these. */
+    /** A possibly empty list whose elements are among these values. */
     record AnyOf(List<String> allowed) implements ConfigBound {
         public AnyOf {
             allowed = List.copyOf(allowed);
         }
     }
 
-    /** Only this value works here, and the reason why. */
+    /** The only supported value, and the reason. */
     record Only(String value, String why) implements ConfigBound {}
 
     /** Pairs of a partition and a broker, or all; see {@link ThrottledReplicas}. */
@@ -64,7 +64,7 @@ public sealed interface ConfigBound {
         return new Replicas();
     }
 
-    /** What is wrong with the value, without the setting's name; or nothing. */
+    /** The violation, without the setting's name; empty if the value is valid. */
     default Optional<String> objection(ConfigType type, String value) {
         return switch (this) {
             case Any _ -> Optional.empty();

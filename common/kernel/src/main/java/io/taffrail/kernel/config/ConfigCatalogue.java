@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A set of settings by name; filled once while a class loads, then read by any thread. */
+/** A set of settings by name. Built once during class initialization, then read by any thread. */
 public final class ConfigCatalogue {
 
     private final Map<String, ConfigKey> keys;
@@ -24,7 +24,7 @@ public final class ConfigCatalogue {
         return keys.get(name);
     }
 
-    /** The value as all builds write it; that of an unknown setting as it is. */
+    /** The value in canonical form; unchanged for an unknown setting. */
     public String canonical(String name, String value) {
         ConfigKey key = keys.get(name);
         return key == null ? value : key.canonical(value);
@@ -43,7 +43,7 @@ public final class ConfigCatalogue {
         return new Builder();
     }
 
-    /** Collects the settings; a name given twice is a mistake of ours. */
+    /** Collects the settings. A duplicate name is a programming error. */
     static final class Builder {
         private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
 
@@ -75,7 +75,7 @@ public final class ConfigCatalogue {
             return new ConfigCatalogue(keys);
         }
 
-        /** Names, each with its factor behind it where that is not one. */
+        /** Parses names, each followed by its factor unless that is 1. */
         private static List<Synonym> synonyms(Object... namesAndFactors) {
             var synonyms = new ArrayList<Synonym>();
             for (Object item : namesAndFactors) {

@@ -1,18 +1,17 @@
 package io.taffrail.kernel.config;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One setting.
- *
- * @param defaultValue the value without a setting
- * @param documentation a sentence for people
- * @param brokerSynonyms the broker's settings that give a topic's setting its default, the
- *     strongest first; empty for settings of the broker itself
+ * The definition of one setting.
+ * @param defaultValue the value if it is not set
+ * @param documentation the description for users
+ * @param brokerSynonyms the broker settings that provide a topic setting's default, in order of
+ * precedence; empty for broker settings
  * @param use whether it has an effect, and when it can be changed
  */
 public record ConfigKey(
@@ -24,7 +23,7 @@ public record ConfigKey(
         List<Synonym> brokerSynonyms,
         ConfigUse use) {
 
-    /** A setting with an effect, which can be changed at any time. */
+    /** A setting that has an effect and can be changed dynamically. */
     public ConfigKey(
             String name,
             ConfigType type,
@@ -43,10 +42,9 @@ public record ConfigKey(
     }
 
     /**
-     * Another setting that gives this one its value.
-     *
-     * @param factor how many of this setting's units one of the synonym's is: 60000 from minutes to
-     *     milliseconds
+     * Another setting that provides this one's value.
+     * @param factor converts the synonym's unit to this setting's: 60000 from minutes to
+     * milliseconds
      */
     public record Synonym(String name, long factor) {
 
@@ -55,7 +53,8 @@ public record ConfigKey(
                 return value;
             }
             long units = Long.parseLong(value.strip());
-            // Minus one means "without bound" in every unit; what does not fit is as good as that.
+            // -1 means unlimited in every unit, and a value that overflows is effectively
+            // unlimited.
             boolean fits = units <= Long.MAX_VALUE / factor;
             return Long.toString(units < 0 ? units : fits ? units * factor : Long.MAX_VALUE);
         }
@@ -66,7 +65,8 @@ public record ConfigKey(
     }
 
     /**
-     * The value as all builds write it: Kafka takes {@code TRUE} and {@code True} for {@code true}.
+     * The value in the canonical form that all versions store: Kafka accepts {@code TRUE} and
+     * {@code True} for {@code true}.
      */
     public String canonical(String value) {
         String text = value.strip();
@@ -74,19 +74,19 @@ public record ConfigKey(
         return type == ConfigType.BOOLEAN && isTruth ? text.toLowerCase(Locale.ROOT) : value;
     }
 
-    /** Whether the value belongs neither into answers nor into logs. */
+    /** Whether the value must be kept out of responses and logs. */
     public boolean isSecret() {
         return type == ConfigType.PASSWORD;
     }
 
-    /** The refusal of that value, or nothing when it may be set. */
+    /** The rejection of that value, or empty if it is valid. */
     public Optional<Rejected> refusal(String value) {
         Optional<String> objection =
                 isOfType(value)
                         ? bound.objection(type, value.strip())
                         : Optional.of("is not " + description());
         return objection.map(text ->
-                new Rejected(Rejection.INVALID_CONFIG, "%s %s %s".formatted(name, value, text)));
+                new Rejected(ErrorCode.INVALID_CONFIG, "%s %s %s".formatted(name, value, text)));
     }
 
     private boolean isOfType(String value) {

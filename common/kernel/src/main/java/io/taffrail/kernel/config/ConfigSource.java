@@ -1,14 +1,14 @@
 package io.taffrail.kernel.config;
 
-/** Where an effective value comes from; an earlier source beats a later one. */
+/** The source of an effective value, in order of precedence. */
 public enum ConfigSource {
     /** Set on the topic itself. */
     TOPIC_OVERRIDE,
     /** Set on the group itself. */
     GROUP_OVERRIDE,
-    /** Set at run time on one broker. */
+    /** Set dynamically on one broker. */
     DYNAMIC_BROKER,
-    /** Set at run time for all brokers. */
+    /** Set dynamically for all brokers. */
     DYNAMIC_ALL_BROKERS,
     /** In the broker's properties file. */
     STATIC_BROKER,

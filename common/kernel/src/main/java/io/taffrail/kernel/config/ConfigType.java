@@ -1,6 +1,6 @@
 package io.taffrail.kernel.config;
 
-/** How a setting's text is read. */
+/** The type of a setting's value. */
 public enum ConfigType {
     BOOLEAN,
     SHORT,
@@ -8,8 +8,8 @@ public enum ConfigType {
     LONG,
     DOUBLE,
     STRING,
-    /** Text that is shown to no one. */
+    /** Text that is never displayed. */
     PASSWORD,
-    /** Values with commas between them. */
+    /** Comma-separated values. */
     LIST
 }

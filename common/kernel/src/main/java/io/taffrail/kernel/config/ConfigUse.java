@@ -1,16 +1,16 @@
 package io.taffrail.kernel.config;
 
-/** What becomes of a setting that is given. */
+/** Whether a setting has an effect, and when it can be changed. */
 public enum ConfigUse {
-    /** It has its effect, and can be changed while brokers run. */
+    /** It has an effect, and can be changed dynamically. */
     WHILE_RUNNING,
-    /** It has its effect, and is read from the properties file when a node starts. */
+    /** It has an effect, and is read from the properties file at startup. */
     AT_START,
-    /** The node tells it; it is set under a name of Taffrail's own. */
+    /** Read-only: the node reports it, and it is configured under a Taffrail-specific name. */
     TOLD,
-    /** It is taken without an effect, and can be changed while brokers run. */
+    /** It is accepted without effect, and can be changed dynamically. */
     NONE_WHILE_RUNNING,
-    /** It is taken from the properties file, without an effect. */
+    /** It is accepted in the properties file without effect. */
     NONE_AT_START;
 
     public boolean isChangeable() {

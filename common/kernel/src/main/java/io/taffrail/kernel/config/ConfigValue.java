@@ -3,13 +3,12 @@ package io.taffrail.kernel.config;
 import java.util.List;
 
 /**
- * A setting as it holds now.
- *
- * @param candidates every place that has a value, the one that holds first and the default last
+ * The current value of a setting.
+ * @param candidates the values from all sources, with the effective one first and the default last
  */
 public record ConfigValue(ConfigKey key, List<Candidate> candidates) {
 
-    /** A value, the name under which it was found, and where. */
+    /** A value, the name under which it was found, and its source. */
     public record Candidate(String name, String value, ConfigSource source) {}
 
     public ConfigValue {

@@ -10,9 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker setting that decides what happens to data, and so has one value in the whole cluster.
- *
- * @param synonyms its names, the strongest first
+ * A broker setting that determines what happens to data, and so has one value in the whole cluster.
+ * @param synonyms its names, in order of precedence
  * @param choice which of two values applies when nodes disagree
  * @param isOfLogs whether brokers apply it; otherwise controllers or gateways do
  */
@@ -22,7 +21,10 @@ record DataSetting(ConfigKey key, List<Synonym> synonyms, Choice choice, boolean
     enum Choice {
         /** A negative value means no limit. */
         LARGEST,
-        /** A node without a value has no say: defaults may need more brokers than there are. */
+        /**
+         * Nodes without a value are ignored, because defaults may require more brokers than there
+         * are.
+         */
         LARGEST_GIVEN,
         SMALLEST,
         FALSE,
@@ -88,9 +90,7 @@ record DataSetting(ConfigKey key, List<Synonym> synonyms, Choice choice, boolean
         return key.name();
     }
 
-    /**
-     * Its value among these settings, in the unit of {@link #name} and in one spelling, or null.
-     */
+    /** Its normalized value among these settings, in the unit of {@link #name}, or null. */
     @Nullable String in(Map<String, String> settings) {
         for (Synonym synonym : synonyms) {
             String given = settings.get(synonym.name());

@@ -27,7 +27,10 @@ public final class DeadLetterRights {
                 || names.contains(ShareConfigs.DEAD_LETTER_COPY);
     }
 
-    /** Whether it is a default topic, which every queue may use for letters without records. */
+    /**
+     * Whether it is a default topic, which every queue may use for dead letters without record
+     * copies.
+     */
     public static boolean isShared(MetadataImage image, String topic) {
         String prefix =
                 EffectiveConfigs.ofCluster(image)
@@ -60,8 +63,8 @@ public final class DeadLetterRights {
     }
 
     /**
-     * A queue applies new settings later than its broker, and must not use old ones as the new
-     * creator.
+     * Whether these settings are current. A queue applies new settings later than its broker, and
+     * must not use the old ones with the new creator's permissions.
      */
     public static boolean areCurrent(
             MetadataImage image, String group, String topic, boolean copies) {

@@ -14,10 +14,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that hold on one node: what a topic says, then what was set at run time on this
- * broker, then for all brokers, then {@link ClusterSettings}, then the properties file, then the
- * default. {@link StateTopicConfigs} limits the values of internal topics. Immutable; make a new
- * one for a new image.
+ * The settings in effect on one node. In order of precedence: topic overrides, dynamic settings of
+ * this broker, dynamic settings of all brokers, {@link ClusterSettings}, the properties file, and
+ * the default. {@link StateTopicConfigs} limits the values of internal topics. Immutable; create a
+ * new one for each image.
  */
 public final class EffectiveConfigs {
 
@@ -29,7 +29,7 @@ public final class EffectiveConfigs {
     private final Map<String, String> properties;
 
     /**
-     * @param nodeId whose run-time settings hold
+     * @param nodeId the node whose dynamic settings apply
      * @param properties the settings in that node's properties file
      */
     public EffectiveConfigs(MetadataImage image, int nodeId, Map<String, String> properties) {
@@ -37,13 +37,13 @@ public final class EffectiveConfigs {
         this.onBroker = image.configs(ConfigResource.broker(nodeId));
         this.onAllBrokers = image.configs(ConfigResource.ALL_BROKERS);
         this.properties = BrokerConfigs.known(properties);
-        // A user who shows settings shows no password then, also where it is forgotten.
+        // Drop secrets, so that code that displays settings cannot leak them by mistake.
         this.properties.keySet().removeIf(EffectiveConfigs::isSecret);
         ClusterSettings.applyTo(
                 this.properties, image, nodeId >= 0 && nodeId < NodeRole.FIRST_GATEWAY_ID);
     }
 
-    /** The same, with what the node tells of itself. */
+    /** Also includes the properties that the node reports about itself. */
     public EffectiveConfigs(
             MetadataImage image, int nodeId, Map<String, String> properties, NodeFacts facts) {
         this(image, nodeId, properties);
@@ -60,13 +60,13 @@ public final class EffectiveConfigs {
         this.properties = other.properties;
     }
 
-    /** The same with that broker's dynamic settings. */
+    /** A copy with that broker's dynamic settings. */
     public EffectiveConfigs onBroker(int brokerId) {
         return new EffectiveConfigs(
                 this, image.configs(ConfigResource.broker(brokerId)), onAllBrokers);
     }
 
-    /** The same if this broker, or all brokers, had these dynamic settings. */
+    /** A copy in which this broker, or all brokers, have these dynamic settings. */
     public EffectiveConfigs withOverrides(ConfigResource resource, Map<String, String> overrides) {
         return resource.equals(ConfigResource.ALL_BROKERS)
                 ? new EffectiveConfigs(this, onBroker, overrides)
@@ -74,14 +74,14 @@ public final class EffectiveConfigs {
     }
 
     /**
-     * The settings that hold in the whole cluster, whatever single nodes say: for what all nodes
-     * must agree on. What was not set at run time is as the controllers' files say.
+     * The cluster-wide settings, ignoring individual nodes, for decisions that all nodes must agree
+     * on. Settings that are not set dynamically come from the controllers' files.
      */
     public static EffectiveConfigs ofCluster(MetadataImage image) {
         return new EffectiveConfigs(image, NO_NODE, image.configs(ConfigResource.CONTROLLERS));
     }
 
-    /** The groups that have settings of their own. */
+    /** The groups that have overrides. */
     public List<String> configuredGroups() {
         return image.configuredResources().stream()
                 .filter(resource -> resource.type() == ConfigResource.Type.GROUP)
@@ -89,7 +89,7 @@ public final class EffectiveConfigs {
                 .toList();
     }
 
-    /** The value of a group's own setting, which is the broker's where the group has none. */
+    /** The value of a group setting, or the broker's default if the group has no override. */
     public ConfigValue groupValue(String groupId, ConfigKey key) {
         return resourceValue(
                 image.configs(ConfigResource.group(groupId)).get(key.name()),
@@ -106,7 +106,7 @@ public final class EffectiveConfigs {
         return topicValue(topic, image.configs(ConfigResource.topic(topic)), key);
     }
 
-    /** The same if the topic had these overrides. */
+    /** The value that the topic would have with these overrides. */
     public ConfigValue topicValue(String topic, Map<String, String> own, ConfigKey key) {
         ConfigValue value = topicValue(own, key);
         Requirement required = StateTopicConfigs.requirement(topic, key.name());
@@ -126,7 +126,7 @@ public final class EffectiveConfigs {
                 && image.featureLevel(RulesLevels.FEATURE) < RulesLevels.CLEAN_STATE_ELECTIONS;
     }
 
-    /** The setting of a topic that has, or would have, these settings of its own. */
+    /** The value for a topic with these overrides. */
     public ConfigValue topicValue(Map<String, String> own, ConfigKey key) {
         return resourceValue(own.get(key.name()), ConfigSource.TOPIC_OVERRIDE, key);
     }
@@ -140,7 +140,7 @@ public final class EffectiveConfigs {
         for (Synonym synonym : key.brokerSynonyms()) {
             addBrokerValues(candidates, synonym);
         }
-        // Sources first, then the order of synonyms within one: the sort keeps equal ones in place.
+        // Order by source, then by synonym: the sort is stable.
         candidates.sort((a, b) -> a.source().compareTo(b.source()));
         String defaultName =
                 key.brokerSynonyms().isEmpty()
@@ -208,12 +208,12 @@ public final class EffectiveConfigs {
         return topicValue(topic, name).value();
     }
 
-    /** The words of a list, without the spaces around them; empty for an empty list. */
+    /** The trimmed elements of a list setting; empty for an empty list. */
     public List<String> topicList(String topic, String name) {
         return words(topicValue(topic, name));
     }
 
-    /** The same of a broker's setting. */
+    /** The trimmed elements of a broker's list setting. */
     public List<String> brokerList(String name) {
         return words(brokerValue(name));
     }

@@ -4,25 +4,27 @@ import static io.taffrail.kernel.config.ConfigBound.atLeast;
 import static io.taffrail.kernel.config.ConfigType.INT;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings of a single group (KIP-848). Members of the consumer protocol cannot choose these
- * themselves; the broker's settings bound them and are their defaults.
+ * The settings of a single group (KIP-848). Members of the consumer protocol cannot choose them;
+ * the broker's settings provide their defaults and limits.
  */
 public final class GroupConfigs {
 
     public static final String SESSION_TIMEOUT_MS = "consumer.session.timeout.ms";
     public static final String HEARTBEAT_INTERVAL_MS = "consumer.heartbeat.interval.ms";
 
-    /** How a group's setting hangs together with the broker's. */
+    /**
+     * The names of a group setting and of the broker settings for its default, minimum and maximum.
+     */
     public record Bounds(String key, String ofAllGroups, String min, String max) {
 
-        /** The value between the broker's bounds, which may have moved since it was set. */
+        /** Clamps the value to the broker's limits, which may have changed since it was set. */
         public int clamp(int value, EffectiveConfigs broker) {
             int lowest = broker.brokerInt(min);
             return Math.min(Math.max(value, lowest), Math.max(lowest, broker.brokerInt(max)));
@@ -84,7 +86,7 @@ public final class GroupConfigs {
         return CATALOGUE;
     }
 
-    /** The setting of that name, which must exist: for names that are constants in our code. */
+    /** The setting of that name, which must exist. For names that are constants in the code. */
     public static ConfigKey key(String name) {
         ConfigKey key = CATALOGUE.find(name);
         if (key == null) {
@@ -94,9 +96,8 @@ public final class GroupConfigs {
     }
 
     /**
-     * The first refusal among a group's own settings, or nothing when all may be set.
-     *
-     * @param cluster has the bounds
+     * The first rejection among a group's overrides, or empty if all are valid.
+     * @param cluster provides the limits
      */
     public static Optional<Rejected> refusal(
             Map<String, String> settings, EffectiveConfigs cluster) {
@@ -142,6 +143,6 @@ public final class GroupConfigs {
     }
 
     private static Optional<Rejected> refused(String message, Object... values) {
-        return Optional.of(new Rejected(Rejection.INVALID_CONFIG, message.formatted(values)));
+        return Optional.of(new Rejected(ErrorCode.INVALID_CONFIG, message.formatted(values)));
     }
 }

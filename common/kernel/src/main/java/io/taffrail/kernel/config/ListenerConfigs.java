@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How the listeners of a node encrypt, and how their clients sign in. A node reads these from its
- * own file alone: they name files on its disk and hold secrets, so none gets into the metadata.
+ * The encryption and authentication settings of a node's listeners. A node reads them only from its
+ * own file. They refer to local files and contain secrets, so they never enter the metadata.
  */
 public final class ListenerConfigs {
 
@@ -35,16 +35,14 @@ public final class ListenerConfigs {
     public static final String JWKS_ENDPOINT_REFRESH_MS =
             "sasl.oauthbearer.jwks.endpoint.refresh.ms";
 
-    /**
-     * Before the name of a setting: it is for one listener, whose name follows in small letters.
-     */
+    /** The prefix of a per-listener setting, followed by the listener's name in lower case. */
     public static final String PREFIX = "listener.name.";
 
     private static final ConfigCatalogue CATALOGUE = catalogue();
 
     private ListenerConfigs() {}
 
-    /** All of them, by name. */
+    /** All listener settings, by name. */
     public static ConfigCatalogue all() {
         return CATALOGUE;
     }
@@ -53,14 +51,14 @@ public final class ListenerConfigs {
         CATALOGUE.keys().forEach(catalogue::with);
     }
 
-    /** Whether a setting is one of these, for all listeners or for one. */
+    /** Whether it is a listener setting, with or without a listener prefix. */
     public static boolean contain(String name) {
         return CATALOGUE.find(general(name)) != null;
     }
 
     /**
-     * The name of the setting without its listener: {@code ssl.client.auth} of {@code
-     * listener.name.clients.ssl.client.auth}. Any other name stays as it is.
+     * Strips the listener prefix: {@code ssl.client.auth} for {@code
+     * listener.name.clients.ssl.client.auth}. Other names are unchanged.
      */
     static String general(String name) {
         if (!name.startsWith(PREFIX)) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a listener speaks, under Kafka's names. */
+/** A listener's security protocol, with Kafka's names. */
 public enum ListenerProtocol {
     PLAINTEXT(false, false),
     SSL(true, false),
@@ -23,7 +23,7 @@ public enum ListenerProtocol {
         return isEncrypted;
     }
 
-    /** Whether clients sign in before anything else. */
+    /** Whether clients must first authenticate with SASL. */
     public boolean hasPasswords() {
         return hasPasswords;
     }

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a node by listener. One with the listener's name before it goes before the
- * general one, and one with a mechanism's name before that of all mechanisms.
+ * A node's settings by listener. A setting with a listener prefix takes precedence over the general
+ * one, and one with a mechanism prefix over that for all mechanisms.
  */
 public final class ListenerSettings {
 
-    /** Of all listeners, and of a node that was told nothing. */
+    /** The defaults, for a node without any listener settings. */
     public static final ListenerSettings NONE = new ListenerSettings(Map.of());
 
     private final Map<String, String> properties;
@@ -27,13 +27,13 @@ public final class ListenerSettings {
         this.properties = Map.copyOf(properties);
     }
 
-    /** What settings call the listener that nodes use among themselves. */
+    /** The configured name of the inter-broker listener. */
     public String own() {
         String named = get(ListenerConfigs.INTER_BROKER_LISTENER_NAME);
         return named.isBlank() ? Endpoint.KAFKA : named.strip().toUpperCase(Locale.ROOT);
     }
 
-    /** What settings call the listener of a controller. */
+    /** The configured name of the controller listener. */
     public String ofControllers() {
         return words(get(ListenerConfigs.CONTROLLER_LISTENER_NAMES)).stream()
                 .findFirst()
@@ -41,7 +41,7 @@ public final class ListenerSettings {
     }
 
     /**
-     * @throws IllegalArgumentException when the map has something else for it
+     * @throws IllegalArgumentException if the listener is mapped to an unknown protocol
      */
     public ListenerProtocol protocol(String listener) {
         for (String pair : words(get(ListenerConfigs.LISTENER_SECURITY_PROTOCOL_MAP))) {
@@ -61,7 +61,7 @@ public final class ListenerSettings {
         return ListenerProtocol.of(listener).orElse(ListenerProtocol.PLAINTEXT);
     }
 
-    /** Whether every client of a listener proves who it is, by a password or by a certificate. */
+    /** Whether every client of the listener must authenticate, with SASL or a certificate. */
     public boolean knowsClients(String listener) {
         ListenerProtocol protocol = protocol(listener);
         return protocol.hasPasswords()
@@ -78,23 +78,22 @@ public final class ListenerSettings {
         return orDefault(ofListener(listener, name), name);
     }
 
-    /** The value for those who sign in by that mechanism, such as {@code PLAIN}. */
+    /** The value for a SASL mechanism, such as {@code PLAIN}. */
     public String get(String listener, String mechanism, String name) {
         String prefix = mechanism.toLowerCase(Locale.ROOT) + ".";
         String ofMechanism = properties.get(prefixOf(listener) + prefix + name);
         return ofMechanism == null ? get(listener, name) : ofMechanism;
     }
 
-    /** Whether there is a value of that listener's own. */
+    /** Whether the setting is set with that listener's prefix. */
     public boolean hasOwn(String listener, String name) {
         return properties.containsKey(prefixOf(listener) + name);
     }
 
     /**
-     * What was given for a listener, for a library that reads settings by itself.
-     *
-     * @param mechanism null for those that no mechanism has to itself
-     * @param beginning how the names begin
+     * A listener's non-default settings, for a library that parses settings itself.
+     * @param mechanism null for settings that are not specific to a mechanism
+     * @param beginning the prefix of the names to include
      */
     public Map<String, String> given(
             String listener, @Nullable String mechanism, String beginning) {

@@ -3,15 +3,15 @@ package io.taffrail.kernel.config;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the name that was meant by one that does not exist. */
+/** Suggests the intended name for one that does not exist. */
 public final class NearestName {
 
-    /** One wrong letter is allowed, and one more for each so many. */
+    /** One wrong letter is allowed, plus one for every this many letters. */
     private static final int LETTERS_FOR_EACH_MISTAKE = 8;
 
     private NearestName() {}
 
-    /** The name that differs in the fewest letters, or null when all differ in too many. */
+    /** The name with the smallest edit distance, or null if all are too different. */
     public static @Nullable String of(String given, Collection<String> names) {
         int distanceMin = 2 + given.length() / LETTERS_FOR_EACH_MISTAKE;
         String nearest = null;
@@ -25,7 +25,7 @@ public final class NearestName {
         return nearest;
     }
 
-    /** Levenshtein's: how many letters to add, remove or replace. */
+    /** The Levenshtein distance: the number of letters to add, remove or replace. */
     private static int distance(String from, String to) {
         int[] above = new int[to.length() + 1];
         for (int j = 0; j < above.length; j++) {

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The rules that hold on a node, as its metadata has them. They stay the same object as long as
- * nothing about them changes, so that answers can be remembered. One thread follows, any may ask.
+ * The access rules in effect on a node, from its metadata. They remain the same object until they
+ * change, so that decisions can be cached. One thread applies images; any thread can read.
  */
 public final class NodeAccess implements Supplier<AccessRules> {
 
@@ -26,7 +26,7 @@ public final class NodeAccess implements Supplier<AccessRules> {
         this.rules = AccessConfigs.rules(MetadataImage.EMPTY, properties);
     }
 
-    /** Takes over what a newer image says. */
+    /** Applies a newer image. */
     public void follow(MetadataImage image) {
         Map<String, String> settings = image.configs(ConfigResource.CONTROLLERS);
         if (image.access() == users && settings.equals(ofControllers)) {

@@ -10,10 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who and where a node is, under the names that Kafka's tools ask for.
- *
- * @param listeners where it listens, each {@code NAME://host:port}
- * @param advertised where clients find it, in the same form
+ * A node's identity and addresses, under the setting names that Kafka's tools request.
+ * @param listeners the bound addresses, each {@code NAME://host:port}
+ * @param advertised the advertised addresses, in the same form
  * @param logDirectories empty for a gateway
  */
 public record NodeFacts(

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The security that brokers and gateways declare when they register. Pure. */
 public final class Protections {
 
-    /** Among the declared settings; its value is a list that is separated by commas. */
+    /** The name of a declared setting whose value is a comma-separated list. */
     public static final String SETTING = "protections";
 
     public static final String AUTHENTICATION = "authentication";
@@ -32,7 +32,7 @@ public final class Protections {
                 .toList();
     }
 
-    /** The same for a node that may have had more protections at its last registration. */
+    /** Also includes the protections that the node itself had at its last registration. */
     public static List<String> missing(MetadataImage image, int nodeId, List<String> enabled) {
         Set<String> before = in(image.configs(ClusterSettings.declaredBy(nodeId)));
         List<String> ofCluster = missing(image, enabled);

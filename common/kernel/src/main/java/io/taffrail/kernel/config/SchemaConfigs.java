@@ -8,8 +8,8 @@ import static io.taffrail.kernel.config.ConfigType.STRING;
 import java.util.Set;
 
 /**
- * What a topic asks of its records by the schema registry, with the names, defaults and meaning of
- * Confluent Server.
+ * The topic settings for schema validation, with the names, defaults and semantics of Confluent
+ * Server.
  */
 public final class SchemaConfigs {
 
@@ -28,7 +28,7 @@ public final class SchemaConfigs {
 
     private SchemaConfigs() {}
 
-    /** Whether that is the name of one of them. */
+    /** Whether it is a schema validation setting. */
     public static boolean contains(String name) {
         return NAMES.contains(name);
     }

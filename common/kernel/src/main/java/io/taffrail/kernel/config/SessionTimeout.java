@@ -3,12 +3,12 @@ package io.taffrail.kernel.config;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 
-/** How long a node may be silent before its controller gives away what it leads. */
+/** How long the controller waits for a node's heartbeat before it moves the node's leaderships. */
 public final class SessionTimeout {
 
     private SessionTimeout() {}
 
-    /** As the controller that leads has written it down, or the default where it has not. */
+    /** The value that the active controller has published, or the default. */
     public static long ms(MetadataImage image) {
         String ofControllers =
                 image.configs(ConfigResource.CONTROLLERS)

@@ -8,17 +8,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of the settings that a node was started with will be missed, because Taffrail does not know
- * them or does something else in their place. Kafka starts with unknown settings too, and warns.
+ * Finds the startup settings that have no effect because Taffrail does not know them or implements
+ * them differently. Like Kafka, a node starts with unknown settings and logs a warning.
  */
 public final class SettingsReview {
 
     private SettingsReview() {}
 
     /**
-     * Stops a start with settings that cannot hold.
-     *
-     * @throws IllegalArgumentException with the name, the value and what is wrong with it
+     * Aborts the startup if a setting is invalid.
+     * @throws IllegalArgumentException with the name, the value and the problem
      */
     public static void require(Map<String, String> properties) {
         BrokerConfigs.refusal(BrokerConfigs.known(properties))
@@ -28,7 +27,7 @@ public final class SettingsReview {
                 });
     }
 
-    /** A sentence for each setting without a use, by name. */
+    /** A warning for each ineffective setting, sorted by name. */
     public static List<String> of(Map<String, String> properties) {
         var warnings = new ArrayList<String>();
         for (String name : new TreeMap<>(properties).keySet()) {
@@ -46,29 +45,29 @@ public final class SettingsReview {
     }
 
     /**
-     * What to do instead of setting this, which Kafka knows and Taffrail does otherwise or does not
-     * have; null for any other name.
+     * The alternative to a Kafka setting that Taffrail implements differently or does not have;
+     * null for any other name.
      */
     public static @Nullable String remedy(String name) {
         return AbsentConfigs.remedy(name);
     }
 
     /**
-     * The settings that have a {@link #remedy}, by it. A name that ends in a dot stands for all
-     * that begin so.
+     * The settings that have a {@link #remedy}, grouped by it. A name that ends in a dot is a
+     * prefix.
      */
     public static Map<String, List<String>> absent() {
         return AbsentConfigs.byRemedy();
     }
 
-    /** What is said of a name that neither Taffrail nor Kafka has. */
+    /** The message for a name that neither Taffrail nor Kafka knows. */
     public static String unknown(String name) {
         String meant = meant(name);
         return "is not a known Taffrail or Kafka setting and has no effect: "
                 + (meant == null ? "check the name" : "did you mean " + meant + "?");
     }
 
-    /** The setting of brokers that was probably meant, or null. */
+    /** The broker setting that was probably intended, or null. */
     public static @Nullable String meant(String name) {
         ConfigKey ofTopics = TopicConfigs.all().find(name);
         return ofTopics != null && !ofTopics.brokerSynonyms().isEmpty()

@@ -150,7 +150,7 @@ public final class ShareConfigs {
                 : -1;
     }
 
-    /** Why a group cannot use that dead-letter topic, judged by the name alone. */
+    /** Why a group cannot use that dead-letter topic, based only on its name. */
     public static Optional<String> deadLetterObjection(String topic, EffectiveConfigs configs) {
         String prefix = configs.brokerValue(DEAD_LETTER_PREFIX).value().strip();
         if (topic.startsWith("__") || StateTopics.contains(topic)) {
@@ -165,7 +165,7 @@ public final class ShareConfigs {
                                 .formatted(DEAD_LETTER_TOPIC, topic, prefix, DEAD_LETTER_PREFIX));
     }
 
-    /** What types and ranges cannot check in a group's settings. */
+    /** Validates the parts of a group's settings that types and ranges cannot. */
     static Optional<String> objection(Map<String, String> settings, EffectiveConfigs cluster) {
         String reset = settings.getOrDefault(OFFSET_RESET, "latest").strip();
         if (!reset.equals("latest") && !reset.equals("earliest") && resetDurationMs(reset) < 0) {

@@ -1,7 +1,7 @@
 package io.taffrail.kernel.config;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the settings of the {@link StateTopics} must be. {@link EffectiveConfigs} skips any value
- * that violates a requirement, whether it is a cluster default or an override that an earlier
- * release accepted.
+ * The required settings of the {@link StateTopics}. {@link EffectiveConfigs} skips any value that
+ * violates a requirement, whether it is a cluster default or an override that an earlier release
+ * accepted.
  */
 public final class StateTopicConfigs {
 
@@ -110,7 +110,7 @@ public final class StateTopicConfigs {
         }
         return Optional.of(
                 new Rejected(
-                        Rejection.INVALID_CONFIG,
+                        ErrorCode.INVALID_CONFIG,
                         "internal topic %s cannot have %s=%s, because %s: use %s%s"
                                 .formatted(
                                         topic,

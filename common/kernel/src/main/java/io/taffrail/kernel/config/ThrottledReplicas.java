@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Which replicas of a topic copy no faster than their broker's throttle allows (KIP-73): all of
+ * The replicas of a topic whose replication is subject to their broker's throttle (KIP-73): all of
  * them, or pairs of a partition and a broker.
  */
 public final class ThrottledReplicas {
@@ -29,7 +29,7 @@ public final class ThrottledReplicas {
     }
 
     /**
-     * @param list as {@code 0:1,1:3}, or {@code *}, or empty; what is none of them holds nothing
+     * @param list such as {@code 0:1,1:3}, or {@code *}, or empty; invalid entries match nothing
      */
     public static ThrottledReplicas of(String list) {
         if (list.strip().equals(ALL)) {
@@ -48,7 +48,7 @@ public final class ThrottledReplicas {
         return pairs.isEmpty() ? NONE : new ThrottledReplicas(false, pairs);
     }
 
-    /** What is wrong with such a list, without the setting's name; or nothing. */
+    /** The violation in such a list, without the setting's name; empty if it is valid. */
     static Optional<String> objection(String list) {
         if (list.strip().equals(ALL)) {
             return Optional.empty();

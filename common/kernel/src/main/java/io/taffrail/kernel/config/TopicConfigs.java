@@ -15,7 +15,7 @@ import static io.taffrail.kernel.config.ConfigType.LONG;
 import static io.taffrail.kernel.config.ConfigType.STRING;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Map;
 import java.util.Optional;
 
@@ -65,7 +65,7 @@ public final class TopicConfigs {
         return CATALOGUE;
     }
 
-    /** The setting of that name, which must exist: for names that are constants in our code. */
+    /** The setting of that name, which must exist. For names that are constants in the code. */
     public static ConfigKey key(String name) {
         ConfigKey key = CATALOGUE.find(name);
         if (key == null) {
@@ -74,7 +74,7 @@ public final class TopicConfigs {
         return key;
     }
 
-    /** The first refusal among a topic's own settings, or nothing when all may be set together. */
+    /** The first rejection among a topic's overrides, or empty if they are valid together. */
     public static Optional<Rejected> refusal(Map<String, String> settings) {
         for (var setting : settings.entrySet()) {
             ConfigKey key = CATALOGUE.find(setting.getKey());
@@ -90,7 +90,7 @@ public final class TopicConfigs {
     private static Optional<Rejected> unknown(String name) {
         return Optional.of(
                 new Rejected(
-                        Rejection.INVALID_CONFIG,
+                        ErrorCode.INVALID_CONFIG,
                         "%s is not a topic setting: check the name".formatted(name)));
     }
 
@@ -101,7 +101,7 @@ public final class TopicConfigs {
                 ? Optional.empty()
                 : Optional.of(
                         new Rejected(
-                                Rejection.INVALID_CONFIG,
+                                ErrorCode.INVALID_CONFIG,
                                 "%s %d is above %s %d: decrease the first or increase the second"
                                         .formatted(
                                                 MIN_COMPACTION_LAG_MS,

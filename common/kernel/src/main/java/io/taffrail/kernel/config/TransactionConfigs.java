@@ -7,9 +7,9 @@ import static io.taffrail.kernel.config.ConfigType.SHORT;
 import java.util.Collection;
 
 /**
- * The settings of transaction coordinators, with the names, types, defaults and bounds of Kafka
- * 4.3. They are settings of brokers, because that is where Kafka has them and its tools look for
- * them; here gateways read them.
+ * The settings of transaction coordinators, with the names, types, defaults and limits of Kafka
+ * 4.3. Gateways read them, but they are broker settings because that is where Kafka's tools look
+ * for them.
  */
 public final class TransactionConfigs {
 
@@ -25,7 +25,7 @@ public final class TransactionConfigs {
 
     private TransactionConfigs() {}
 
-    /** Those settings of brokers that only coordinators of transactions go by. */
+    /** The broker settings that only transaction coordinators use. */
     public static Collection<ConfigKey> all() {
         var own = ConfigCatalogue.builder();
         addTo(own);

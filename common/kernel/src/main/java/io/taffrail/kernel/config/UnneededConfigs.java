@@ -3,15 +3,15 @@ package io.taffrail.kernel.config;
 import java.util.List;
 
 /**
- * Kafka's broker settings that Taffrail takes and has no need for, and one of Confluent Server's,
- * so that a properties file or a tool made for them works as it is. They are listed with their
- * values, as having no effect.
+ * Broker settings of Kafka, and one of Confluent Server, that Taffrail accepts but does not need,
+ * so that existing properties files and tools work unchanged. They are listed with their values and
+ * marked as having no effect.
  */
 final class UnneededConfigs {
 
     /**
-     * Name, type, default, and whether Kafka lets it change while brokers run. A line that begins
-     * with "because" is the reason for those below it.
+     * Each line has a name, type, default, and whether Kafka allows dynamic changes. A line that
+     * starts with "because" gives the reason for the lines below it.
      */
     private static final String SETTINGS =
             """

@@ -1,6 +1,6 @@
 /**
- * The catalogue of settings that topics and brokers have: names, types, defaults and bounds as
- * Kafka's users know them, and the order in which a value is looked for. Immutable, for any thread.
+ * The catalogue of topic and broker settings, with Kafka's names, types, defaults and limits, and
+ * the precedence of their sources. Immutable and thread-safe.
  */
 @NullMarked
 package io.taffrail.kernel.config;

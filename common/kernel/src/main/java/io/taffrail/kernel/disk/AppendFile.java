@@ -15,11 +15,10 @@ public interface AppendFile extends Closeable {
     Path path();
 
     /**
-     * Writes all remaining bytes of the first {@code count} buffers at the end, in one system call
-     * where the disk can. After a failure some of the bytes may be there: the caller truncates to
-     * the end that it trusts.
-     *
-     * @throws DiskFullException when there is no space; the file is otherwise healthy
+     * Appends all remaining bytes of the first {@code count} buffers, in one system call where
+     * possible. After a failure, some bytes may have been written; the caller must truncate to the
+     * last known good size.
+     * @throws DiskFullException if there is no space; the file is otherwise healthy
      */
     void append(ByteBuffer[] buffers, int count) throws IOException;
 
@@ -30,25 +29,21 @@ public interface AppendFile extends Closeable {
 
     /**
      * Fills the buffer from the position on.
-     *
-     * @return the number of bytes read, less than asked for only at the end of the file; 0 beyond
-     *     it
+     * @return the number of bytes read, which is less than requested only at the end of the file; 0
+     * beyond it
      */
     int read(ByteBuffer target, long position) throws IOException;
 
     /**
-     * Writes the buffer's remaining bytes over bytes that are there. In a log only damaged batches
-     * are replaced like this, since nothing else in it ever changes.
-     *
-     * @throws DiskFullException when there is no space, as where a file system writes beside what
-     *     it has
+     * Overwrites existing bytes with the buffer's remaining bytes. In a log, only damaged batches
+     * are replaced this way, because nothing else in it ever changes.
+     * @throws DiskFullException if there is no space, as on a copy-on-write file system
      */
     void overwrite(ByteBuffer bytes, long position) throws IOException;
 
     /**
-     * Overwrites whole blocks and makes them survive a power loss, in one system call where the
-     * disk can. The buffer should be direct and aligned to a block. Earlier writes must have been
-     * synced.
+     * Overwrites whole blocks durably, in one system call where possible. The buffer should be
+     * direct and block-aligned. Earlier writes must have been synced.
      */
     default void overwriteDurably(ByteBuffer blocks, long position) throws IOException {
         overwrite(blocks, position);
@@ -61,12 +56,13 @@ public interface AppendFile extends Closeable {
     void truncate(long sizeBytes) throws IOException;
 
     /**
-     * Makes the bytes survive a power loss. A sync that failed once is never to be trusted again.
+     * Makes the bytes survive a power loss. After one failure, later syncs of the file must not be
+     * trusted.
      */
     void sync() throws IOException;
 
     long size() throws IOException;
 
-    /** The channel to send regions from without copying, or null when there is no real file. */
+    /** The channel for zero-copy transfers, or null if there is no real file. */
     @Nullable SharedChannel channelOrNull();
 }

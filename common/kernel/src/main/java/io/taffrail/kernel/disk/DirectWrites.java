@@ -24,7 +24,7 @@ final class DirectWrites {
             if (AppendFile.BLOCK_BYTES % Files.getFileStore(file).getBlockSize() != 0) {
                 return null;
             }
-            // By name, because the compiler warns of every reference to this class.
+            // Uses reflection, because the compiler warns about every reference to this class.
             Class<?> options = Class.forName("com.sun.nio.file.ExtendedOpenOption");
             var direct = (OpenOption) options.getField("DIRECT").get(null);
             return FileChannel.open(

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file system. Its contract is the weak one that disks really give: bytes survive a power loss
- * only after {@link AppendFile#sync}, and a new, renamed or deleted name only after {@link
- * #syncDirectory} of the directory that holds it.
+ * A file system, with the weak guarantees of real disks: bytes survive a power loss only after
+ * {@link AppendFile#sync}, and a created, renamed or deleted name only after {@link #syncDirectory}
+ * of its directory.
  */
 public interface Disk {
 
-    /** Opens the file for reading and appending; creates it when it is missing. */
+    /** Opens the file for reading and appending, creating it if necessary. */
     AppendFile open(Path file) throws IOException;
 
     boolean exists(Path path) throws IOException;
@@ -25,13 +25,13 @@ public interface Disk {
     /** The names in the directory, sorted. */
     List<String> list(Path directory) throws IOException;
 
-    /** Creates the directory and its missing parents; does nothing when it is there. */
+    /** Creates the directory and its missing parents; does nothing if it exists. */
     void createDirectories(Path directory) throws IOException;
 
     /** Removes a file or an empty directory; does nothing when it is missing. */
     void delete(Path path) throws IOException;
 
-    /** Renames a file or directory, replacing a file of that name in one step. */
+    /** Renames a file or directory, atomically replacing any file of that name. */
     void rename(Path from, Path to) throws IOException;
 
     /** Makes the names in this directory survive a power loss. */
@@ -55,7 +55,7 @@ public interface Disk {
         return false;
     }
 
-    /** The machine's own file system. */
+    /** The operating system's file system. */
     static Disk real() {
         return new RealDisk();
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * There is no space left, or no file handle. Told apart from other failures because nothing is
- * wrong with the disk: what was refused can be tried again.
+ * There is no space or no file descriptor left. This is distinct from other failures because the
+ * disk is healthy and the operation can be retried.
  */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
@@ -19,7 +19,10 @@ public final class DiskFullException extends IOException {
         super(message);
     }
 
-    /** The JDK gives the operating system's text and no error number. */
+    /**
+     * Matches the message, because the JDK provides the operating system's text but no error
+     * number.
+     */
     public static boolean isLackOfSpace(IOException e) {
         String message = String.valueOf(e.getMessage());
         return e instanceof DiskFullException

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 /**
  * Files in {@code .reserve} that hold disk space which no other program can take. They are deleted
  * one at a time, because a program that keeps writing takes whatever is released. Separate files
- * also reserve inodes. Their content has no meaning, so they are never synced. Any thread.
+ * also reserve inodes. Their content has no meaning, so they are never synced. Thread-safe.
  */
 public final class DiskReserve {
     public static final String DIRECTORY = ".reserve";

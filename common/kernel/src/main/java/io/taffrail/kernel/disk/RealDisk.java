@@ -10,7 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** The machine's file system. */
+/** The operating system's file system. */
 final class RealDisk implements Disk {
 
     @Override

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file behind a channel. Appends go through the channel's own position, which gives a gathering
- * write; reads are positional and do not disturb it.
+ * A file backed by a channel. Appends use the channel's position, which allows gathering writes;
+ * reads are positional and do not move it.
  */
 final class RealFile implements AppendFile {
 

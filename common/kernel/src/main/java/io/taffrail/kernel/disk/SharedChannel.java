@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
-/** The channel of a file that may be closed between uses to save descriptors. Any thread. */
+/** The channel of a file that may be closed between uses to save descriptors. Thread-safe. */
 @FunctionalInterface
 public interface SharedChannel {
     /** Keeps the file open for one operation, until {@link #release}. */
@@ -13,8 +13,7 @@ public interface SharedChannel {
     default void release() {}
 
     /**
-     * Keeps the file open for as long as a socket may take, until {@link #unpin}.
-     *
+     * Keeps the file open while a socket transfers it, until {@link #unpin}.
      * @return null if too many files are pinned
      */
     default @Nullable FileChannel tryPin() throws IOException {

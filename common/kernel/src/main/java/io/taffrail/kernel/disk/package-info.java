@@ -1,7 +1,7 @@
 /**
- * The disk as a parameter: what the log engine asks of a file system, small enough that a simulated
- * disk can lose, tear, refuse and lie in every way that a real one does. Implementations are safe
- * to call from any thread; who may write to a file is its owner's business.
+ * The file system interface of the log engine. It is small enough that a simulated disk can lose,
+ * tear, reject and misreport writes in every way that a real one does. Implementations are
+ * thread-safe; a file's owner controls who writes to it.
  */
 @NullMarked
 package io.taffrail.kernel.disk;

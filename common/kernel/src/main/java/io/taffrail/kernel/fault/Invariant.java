@@ -1,8 +1,8 @@
 package io.taffrail.kernel.fault;
 
 /**
- * Checks that stay on in production. A broken invariant means that the code is wrong, so nothing
- * catches it to go on: the loop or node that owns the state stops and prints the values.
+ * Assertions that stay enabled in production. A violated invariant is a bug, so it is never caught
+ * to continue: the loop or node that owns the state stops and logs the values.
  */
 public final class Invariant {
 
@@ -17,7 +17,7 @@ public final class Invariant {
         }
     }
 
-    /** Thrown for a broken invariant; never caught to continue. */
+    /** Thrown for a violated invariant; never caught to continue. */
     public static final class Broken extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 

@@ -1,15 +1,14 @@
 package io.taffrail.kernel.fault;
 
 /**
- * A request that was refused, with a message for the person who sent it.
- *
- * @param reason the refusal, as the Kafka protocol names it
- * @param message names the thing, the value, the bound and the remedy
- * @param waitMs after how long the same request may pass, where that is known; 0 otherwise
+ * The rejection of a request, with a message for the user.
+ * @param reason the error, as the Kafka protocol names it
+ * @param message names the subject, the value, the limit and the remedy
+ * @param waitMs the delay after which a retry may succeed, if known; otherwise 0
  */
-public record Rejected(Rejection reason, String message, long waitMs) {
+public record Rejected(ErrorCode reason, String message, long waitMs) {
 
-    public Rejected(Rejection reason, String message) {
+    public Rejected(ErrorCode reason, String message) {
         this(reason, message, 0);
     }
 }

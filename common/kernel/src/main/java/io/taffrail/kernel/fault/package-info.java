@@ -1,6 +1,6 @@
 /**
- * What can go wrong, as values: rejections (the caller's fault or the cluster's state), broken
- * invariants (our fault), and the reasons a node stops for.
+ * Failures as values: rejections (caused by the caller or the cluster's state), violated invariants
+ * (bugs), and the reasons why a node stops.
  */
 @NullMarked
 package io.taffrail.kernel.fault;

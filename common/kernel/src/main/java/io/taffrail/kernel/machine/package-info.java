@@ -1,7 +1,7 @@
 /**
- * The seam between deciding and changing: rules read a state and return a {@link
- * io.taffrail.kernel.machine.Decision}; only evolving its events changes the state. Values alone,
- * owned by no thread.
+ * Separates decisions from state changes: rules read a state and return a {@link
+ * io.taffrail.kernel.machine.Decision}, and only applying its events changes the state. Contains
+ * only immutable values.
  */
 @NullMarked
 package io.taffrail.kernel.machine;

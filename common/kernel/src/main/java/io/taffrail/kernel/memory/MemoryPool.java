@@ -6,9 +6,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A pool of memory and the requests that wait for it. It serves them in their order, so that small
- * requests do not delay a large one without end. Pure: it knows neither time nor threads.
- *
+ * A memory pool and the requests that wait for it. Requests are served in order, so that small ones
+ * cannot starve a large one. It uses neither time nor threads.
  * @param <W> a waiting request
  */
 public final class MemoryPool<W> {
@@ -20,7 +19,7 @@ public final class MemoryPool<W> {
 
     private record Wish<W>(W who, long bytes) {}
 
-    /** The answer to a request for memory. */
+    /** The result of a request for memory. */
     public enum Verdict {
         TAKEN,
         WAITS,
@@ -32,12 +31,15 @@ public final class MemoryPool<W> {
         this.waitingMax = waitingMax;
     }
 
-    /** New work is refused when too many wait already. */
+    /** Requests memory for new work, which is rejected if too many requests are waiting. */
     public Verdict ask(W who, long bytes) {
         return waiting.size() >= waitingMax ? Verdict.REFUSED : askToGoOn(who, bytes);
     }
 
-    /** Requests that have begun are never refused, however many wait. */
+    /**
+     * Requests memory for work in progress, which is never rejected, however many requests are
+     * waiting.
+     */
     public Verdict askToGoOn(W who, long bytes) {
         if (takeAtOnce(bytes)) {
             return Verdict.TAKEN;
@@ -55,13 +57,13 @@ public final class MemoryPool<W> {
         return isTaken;
     }
 
-    /** Takes memory that is already in use, even above the bound: later requests wait. */
+    /** Accounts for memory that is already in use, even above the limit; later requests wait. */
     public void takeAnyway(long bytes) {
         takenBytes += bytes;
     }
 
     /**
-     * @return the waiting requests that get memory now, in their order
+     * @return the waiting requests that are granted memory as a result, in order
      */
     public List<W> giveBack(long bytes) {
         takenBytes -= bytes;
@@ -69,9 +71,8 @@ public final class MemoryPool<W> {
     }
 
     /**
-     * Removes a waiting request that got no memory.
-     *
-     * @return the requests behind it that get memory now
+     * Removes a waiting request that has not been granted memory.
+     * @return the requests behind it that are granted memory as a result
      */
     public List<W> leave(W who) {
         waiting.removeIf(wish -> wish.who().equals(who));
@@ -88,7 +89,7 @@ public final class MemoryPool<W> {
         return served;
     }
 
-    /** A single request may exceed the bound: otherwise it would wait for ever. */
+    /** A single request may exceed the limit; otherwise it would wait forever. */
     private boolean hasRoom(long bytes) {
         return takenBytes == 0 || takenBytes + bytes <= bytesMax;
     }

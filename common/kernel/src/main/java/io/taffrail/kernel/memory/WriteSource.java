@@ -1,6 +1,6 @@
 package io.taffrail.kernel.memory;
 
-/** The request that a write arrived in, which holds shared memory. Any thread. */
+/** The request that a write arrived in, which holds shared memory. Thread-safe. */
 public interface WriteSource {
 
     /** For a write that holds no shared memory. */

@@ -20,10 +20,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The bytes of what level 6 adds to access control. Sets and maps are written in sorted order. */
+/** Encodes the access control additions of level 6. Sets and maps are written in sorted order. */
 public final class AccessChangeCodec {
 
-    /** By their stored numbers. */
+    /** Indexed by their stored codes. */
     private static final List<Origin.Kind> KINDS =
             List.of(
                     Origin.Kind.NONE,

@@ -23,9 +23,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.WebhookChanged;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The bytes of events about users, ACLs and quotas; as {@link EventCodec}, whose tags they share.
- */
+/** Encodes events about users, ACLs and quotas. Shares its tags with {@link EventCodec}. */
 public final class AccessCodec {
 
     private AccessCodec() {}
@@ -127,7 +125,7 @@ public final class AccessCodec {
         };
     }
 
-    /** The events that make this out of nothing. */
+    /** The events that rebuild this image from an empty one. */
     static List<AccessEvent> eventsOf(AccessImage image) {
         var events = new ArrayList<AccessEvent>();
         image.acls().forEach(acl -> events.add(new AclAdded(acl)));

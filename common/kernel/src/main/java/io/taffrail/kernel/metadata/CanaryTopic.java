@@ -1,14 +1,15 @@
 package io.taffrail.kernel.metadata;
 
 /**
- * The topic in which gateways try out that records come through. It is internal, so that no user
- * who reads "all topics" reads it; controllers make it so from a level of the rules on.
+ * The topic that gateways use to probe that records can be produced and consumed. It is internal,
+ * so that clients that subscribe to all topics do not read it. Controllers mark it as internal from
+ * a certain rules level on.
  */
 public final class CanaryTopic {
 
     public static final String NAME = "__canary";
 
-    /** The level of {@link RulesLevels#FEATURE} from which on the topic is internal. */
+    /** The level of {@link RulesLevels#FEATURE} from which the topic is internal. */
     public static final short INTERNAL_FROM_LEVEL = 4;
 
     private CanaryTopic() {}

@@ -1,14 +1,13 @@
 package io.taffrail.kernel.metadata;
 
 /**
- * What a setting belongs to.
- *
- * @param name the topic's or the group's name, or the node's id in decimal; empty for all brokers
- *     and for the controllers
+ * The resource that a setting belongs to.
+ * @param name the topic or group name, or the node ID in decimal; empty for all brokers and for the
+ * controllers
  */
 public record ConfigResource(Type type, String name) implements Comparable<ConfigResource> {
 
-    /** The kinds of things that have settings. */
+    /** The types of resources that have settings. */
     public enum Type {
         TOPIC,
         BROKER,
@@ -20,8 +19,8 @@ public record ConfigResource(Type type, String name) implements Comparable<Confi
     public static final ConfigResource ALL_BROKERS = new ConfigResource(Type.BROKER, "");
 
     /**
-     * What the properties files of the controllers say. The controller that leads writes it down,
-     * so that all nodes go by the same where they must agree.
+     * The settings in the controllers' properties files. The active controller publishes them, so
+     * that all nodes use the same values where they must agree.
      */
     public static final ConfigResource CONTROLLERS = new ConfigResource(Type.CONTROLLER, "");
 

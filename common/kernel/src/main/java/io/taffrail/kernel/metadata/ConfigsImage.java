@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import org.pcollections.TreePMap;
 
-/** The settings in a {@link MetadataImage}: what was given to each resource itself. */
+/** The settings in a {@link MetadataImage}: the overrides of each resource. */
 final class ConfigsImage {
 
     static final ConfigsImage EMPTY = new ConfigsImage(TreePMap.empty());

@@ -3,16 +3,15 @@ package io.taffrail.kernel.metadata;
 import java.util.Set;
 
 /**
- * The topics in which gateways keep the state of what they coordinate. Each partition of one is a
- * shard with one gateway as its owner; only the owner writes there, in the partition's leader
- * epoch.
+ * The topics in which gateways store coordinator state. Each coordinator partition is owned by one
+ * gateway, and only the owner writes to it, in the partition's leader epoch.
  */
 public final class CoordinatedTopics {
 
-    /** Consumer groups and the offsets that they commit, in Kafka's records. */
+    /** Consumer groups and their committed offsets, in Kafka's record format. */
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";
 
-    /** Transactions, in Kafka's records. */
+    /** Transaction state, in Kafka's record format. */
     public static final String TRANSACTION_STATE = "__transaction_state";
 
     private static final Set<String> NAMES = Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE);

@@ -7,7 +7,7 @@ package io.taffrail.kernel.metadata;
  */
 public record Endpoint(String listener, String host, int port) {
 
-    /** The listener that speaks the Kafka wire. */
+    /** The name of the Kafka protocol listener. */
     public static final String KAFKA = "KAFKA";
 
     public Endpoint {

@@ -7,16 +7,15 @@ import org.pcollections.TreePVector;
 /**
  * When the metadata last changed, and the latest periods in which it did not. A restored copy has
  * such a period from its backup to its restore, however much it has grown since. A node that saw a
- * change within that period therefore knows another history.
- *
- * @param lastMs the newest time of an entry with events; 0 before the first
+ * change within that period therefore knows a different history.
+ * @param lastMs the latest time of an entry with events; 0 before the first
  * @param pauses the start and the end of each period, oldest first
  */
 public record EntryTimes(long lastMs, PVector<Long> pauses) {
 
     static final EntryTimes NONE = new EntryTimes(0, TreePVector.empty());
 
-    /** No controller is restored faster. */
+    /** Restoring a controller always takes longer than this. */
     private static final long PAUSE_MS_MIN = 1_000;
 
     private static final int PAUSES_MAX = 2_000;

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The bytes of one event: a tag and the fields. A tag is never given to another event, and the
- * fields of one never change; a change is a new tag or a new version.
+ * Encodes one event as a tag and its fields. A tag is never reused and its fields never change; a
+ * change requires a new tag or a new version.
  */
 final class EventCodec {
 
@@ -191,8 +191,8 @@ final class EventCodec {
     }
 
     /**
-     * @param isCoordinated whether the tag has a place for coordinators: those before level 3 had
-     *     none, and partitions without one are written as they always were
+     * @param isCoordinated whether the tag has a coordinator field. Tags from before level 3 have
+     * none, and are still used for partitions without a coordinator
      */
     private static void write(FieldWriter out, PartitionImage partition, boolean isCoordinated) {
         out.number(partition.partition());
@@ -295,7 +295,7 @@ final class EventCodec {
                 in.text());
     }
 
-    /** Numbers are given here and not by the enum's order, which is free to change. */
+    /** Explicit codes, because the enum's order may change. */
     private static int number(ChangeReason reason) {
         return switch (reason) {
             case LEADER_FENCED -> 1;

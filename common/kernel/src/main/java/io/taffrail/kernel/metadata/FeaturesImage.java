@@ -4,7 +4,7 @@ import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import java.util.Map;
 import org.pcollections.TreePMap;
 
-/** The finalized levels of features in a {@link MetadataImage}; one that is off is not there. */
+/** The finalized feature levels in a {@link MetadataImage}; disabled features are absent. */
 final class FeaturesImage {
 
     static final FeaturesImage EMPTY = new FeaturesImage(TreePMap.empty());

@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link FieldWriter} wrote. Every length is checked against what is left before memory
- * is taken for it, and whatever does not fit is an {@link UnreadableMetadata}.
+ * Reads the output of {@link FieldWriter}. Every length is checked against the remaining bytes
+ * before memory is allocated, and malformed input throws {@link UnreadableMetadata}.
  */
 public final class FieldReader {
 
     private final ByteBuffer in;
 
-    /** Reads from the buffer's position and moves it. */
+    /** Reads from the buffer's position and advances it. */
     public FieldReader(ByteBuffer in) {
         this.in = in;
     }
@@ -109,7 +109,7 @@ public final class FieldReader {
         return in.hasRemaining();
     }
 
-    /** Refuses bytes after the last field: they mean that writer and reader disagree. */
+    /** Rejects bytes after the last field, which mean that writer and reader disagree. */
     public void end() {
         if (in.hasRemaining()) {
             throw new UnreadableMetadata(in.remaining() + " bytes are left after the last field");

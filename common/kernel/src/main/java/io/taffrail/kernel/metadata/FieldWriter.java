@@ -35,7 +35,7 @@ public final class FieldWriter {
         bytes[size++] = (byte) rest;
     }
 
-    /** Eight bytes, big-endian: for values that are random and would only grow as a varint. */
+    /** Eight bytes, big-endian: for random values, which would be longer as a varint. */
     public void fixed64(long value) {
         ensure(8);
         for (int shift = 56; shift >= 0; shift -= 8) {

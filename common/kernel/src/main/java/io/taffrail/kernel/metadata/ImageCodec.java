@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of log entries, as nodes follow them, and of whole images, as snapshots keep them. An
- * image is written as the events that build it from nothing, so there is one format and one way to
+ * Encodes metadata log entries, which nodes follow, and whole images for snapshots. An image is
+ * written as the events that build it from an empty one, so there is one format and one way to
  * apply it. The layout is in {@code docs/formats/metadata-log.md}.
  */
 public final class ImageCodec {
 
-    /** The layout that this build writes, and the newest that it reads. */
+    /** The format version that this build writes, and the newest that it reads. */
     public static final int VERSION = 1;
 
     private static final int ENTRY = 'e';
@@ -35,7 +35,7 @@ public final class ImageCodec {
         return out.toBytes();
     }
 
-    /** Reads one entry and moves the buffer to its end, which must be the buffer's. */
+    /** Reads one entry, which must extend to the end of the buffer. */
     public static MetadataEntry decodeEntry(ByteBuffer bytes) {
         var in = new FieldReader(bytes);
         expect(in, ENTRY, "a log entry");
@@ -69,7 +69,7 @@ public final class ImageCodec {
         return image.atIndex(index);
     }
 
-    /** The events that make this image out of an empty one. */
+    /** The events that rebuild this image from an empty one. */
     static List<MetadataEvent> eventsOf(MetadataImage image) {
         var events = new ArrayList<MetadataEvent>();
         if (!image.clusterId().isEmpty()) {

@@ -1,12 +1,11 @@
 package io.taffrail.kernel.metadata;
 
 /**
- * What a broker knows about its replica of a partition. The controller compares these reports when
- * no replica is known to be complete.
- *
+ * The state of a broker's replica of a partition. The controller compares these reports when no
+ * replica is known to be complete.
  * @param lastEpoch the newest leader epoch in the log, or -1
- * @param committedEnd records were committed up to this offset at least, whether or not the log
- *     still has them; {@link #UNKNOWN_END} if a disk is missing that may hold any number of them
+ * @param committedEnd records were committed at least up to this offset, whether or not the log
+ * still has them; {@link #UNKNOWN_END} if a missing disk may hold any number of them
  */
 public record LogReport(
         Condition condition, int lastEpoch, long startOffset, long endOffset, long committedEnd) {
@@ -21,7 +20,7 @@ public record LogReport(
         UNSYNCED,
         /** It is missing, truncated or an older copy, or the metadata is older than it is. */
         INCOMPLETE,
-        /** It lacks records before its end, so its end offset says little. */
+        /** It lacks records before its end, so its end offset is not a reliable measure. */
         DAMAGED,
         /** It cannot be opened, and its offsets are not known. */
         UNAVAILABLE,

@@ -12,24 +12,24 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that was decided. Events carry results and never requests: applying them needs no rule
- * and no clock, and gives the same image everywhere.
+ * A decided change to the metadata. Events carry results, never requests: applying them needs no
+ * rules and no clock, and yields the same image everywhere.
  */
 public sealed interface MetadataEvent {
 
-    /** About topics and their partitions. */
+    /** An event about topics and their partitions. */
     sealed interface TopicEvent extends MetadataEvent {}
 
-    /** About brokers and gateways. */
+    /** An event about brokers and gateways. */
     sealed interface NodeEvent extends MetadataEvent {}
 
-    /** About who may do what, and how much. */
+    /** An event about access control and quotas. */
     sealed interface AccessEvent extends MetadataEvent {}
 
-    /** About {@link RecoveryImage} alone. */
+    /** An event that affects only the {@link RecoveryImage}. */
     sealed interface RecoveryEvent extends MetadataEvent {}
 
-    /** The first event of a cluster's life. */
+    /** A cluster's first event. */
     record ClusterCreated(String clusterId) implements MetadataEvent {}
 
     record TopicCreated(TopicImage topic) implements TopicEvent {}
@@ -42,7 +42,7 @@ public sealed interface MetadataEvent {
         }
     }
 
-    /** Another leader, ISR, assignment or coordinator; carries the partition as it now is. */
+    /** A change of leader, ISR, assignment or coordinator. Carries the partition's new state. */
     record PartitionChanged(UUID topicId, PartitionImage partition, ChangeReason reason)
             implements TopicEvent {}
 
@@ -60,7 +60,7 @@ public sealed interface MetadataEvent {
 
     record NodeUnfenced(int nodeId, long epoch) implements NodeEvent {}
 
-    /** The node asked to stop and hands its leaderships over. */
+    /** The node requested a controlled shutdown and is handing over its leaderships. */
     record NodeShutdownBegun(int nodeId, long epoch) implements NodeEvent {}
 
     record NodeUnregistered(int nodeId) implements NodeEvent {}
@@ -70,9 +70,8 @@ public sealed interface MetadataEvent {
             implements MetadataEvent {}
 
     /**
-     * A feature was finalized at another level.
-     *
-     * @param level the new level; 0 means that the feature is off
+     * A feature was finalized at a new level.
+     * @param level the new level; 0 disables the feature
      */
     record FeatureLevelChanged(String feature, short level) implements MetadataEvent {}
 
@@ -90,7 +89,10 @@ public sealed interface MetadataEvent {
             LogReport log)
             implements RecoveryEvent {}
 
-    /** Occurs in snapshots only: what earlier events have left in the {@link RecoveryImage}. */
+    /**
+     * Occurs only in snapshots: the state that earlier events have left in the {@link
+     * RecoveryImage}.
+     */
     record RecoveryRestored(
             List<TopicDeleted> deletions,
             List<Integer> stoppedNodes,
@@ -113,21 +115,20 @@ public sealed interface MetadataEvent {
     record AclRemoved(Acl acl) implements AccessEvent {}
 
     /**
-     * The password of a user for one mechanism.
-     *
-     * @param credential null when it was taken away
+     * A user's credential for one mechanism.
+     * @param credential null if it was deleted
      */
     record CredentialChanged(String user, String mechanism, @Nullable ScramCredential credential)
             implements AccessEvent {}
 
     /**
-     * @param value null when the quota was taken away
+     * @param value null if the quota was removed
      */
     record QuotaChanged(QuotaEntity entity, String key, @Nullable Double value)
             implements AccessEvent {}
 
     /**
-     * @param key null when it was withdrawn
+     * @param key null if it was revoked
      */
     record ApiKeyChanged(String id, @Nullable ApiKey key) implements AccessEvent {}
 
@@ -142,14 +143,14 @@ public sealed interface MetadataEvent {
     }
 
     /**
-     * @param webhook null when it was deleted
+     * @param webhook null if it was deleted
      */
     record WebhookChanged(Webhook.Id id, @Nullable Webhook webhook) implements AccessEvent {}
 
-    /** Changes nothing: it exists for the history. */
+    /** Changes no state; it exists only for the audit history. */
     record Audited(AccessChange.Audit audit) implements AccessEvent {}
 
-    /** Why a partition changed; shown to people, never decided upon. */
+    /** Why a partition changed, for display. */
     enum ChangeReason {
         LEADER_FENCED,
         LEADER_SHUTTING_DOWN,
@@ -158,29 +159,31 @@ public sealed interface MetadataEvent {
         ISR_SHRUNK,
         ISR_EXPANDED,
         REPLICA_FENCED,
-        /** A replica outside of the ISR leads that had everything (KIP-966). */
+        /** A replica outside the ISR that has all committed records was elected (KIP-966). */
         ELIGIBLE_LEADER_ELECTED,
-        /** A replica leads that may lack acknowledged records, because its topic allows it. */
+        /**
+         * A replica that may lack acknowledged records was elected, because its topic allows it.
+         */
         UNCLEAN_LEADER_ELECTED,
-        /** A replica has come back without its disk. */
+        /** A replica has returned without its disk. */
         REPLICA_LOST,
-        /** Enough replicas are in sync again, so the eligible ones are forgotten. */
+        /** Enough replicas are in sync again, so the ELR was cleared. */
         ELR_CLEARED,
-        /** Its first replica leads again, because an operator or the balance of leaders asked. */
+        /** The preferred replica was elected, by an operator or by automatic leader balancing. */
         PREFERRED_LEADER_ELECTED,
-        /** It is on its way to other replicas (KIP-455). */
+        /** A reassignment has started (KIP-455). */
         REASSIGNMENT_BEGUN,
-        /** It has its new replicas, and those before are let go. */
+        /** The new replicas are in place, and the old ones are removed. */
         REASSIGNMENT_COMPLETED,
-        /** It goes back to the replicas that it had. */
+        /** The partition reverts to its original replicas. */
         REASSIGNMENT_CANCELLED,
-        /** Its leader is being drained, and another replica can lead. */
+        /** The leader is being drained, and another replica can lead. */
         LEADER_DRAINED,
-        /** Another gateway writes to it, or none; the leader stays. */
+        /** Another gateway, or none, is the coordinator; the leader is unchanged. */
         COORDINATOR_CHANGED,
         /** A replica may lack records or cannot open its log, and is no longer eligible. */
         REPLICA_INCOMPLETE,
-        /** No replica was eligible, and the one with the longest log leads. */
+        /** No replica was eligible, so the one with the longest log was elected. */
         LONGEST_LOG_ELECTED
     }
 }

@@ -27,15 +27,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the cluster knows about itself at one index of the metadata log. It is the controller's
- * state, the cache of brokers and gateways, and the content of a snapshot; {@link #evolve} is the
- * only way from one image to the next, so all of them agree.
+ * The cluster metadata at one index of the metadata log. It is the controller's state, the cache of
+ * brokers and gateways, and the content of a snapshot. {@link #evolve} is the only transition
+ * between images, so all of them agree.
  *
- * <p>Each subject has a part of its own, which takes the events that are about it.
+ * <p>Each subject has its own sub-image, which applies the events about it.
  *
- * <p>Immutable: the maps share what did not change, and any thread may read one. Iteration is in
- * the order of names and ids, because decisions that depend on an order must be the same
- * everywhere.
+ * <p>Immutable and thread-safe; successive images share unchanged data. Iteration is ordered by
+ * name or ID, because decisions that depend on the order must be the same everywhere.
  */
 public final class MetadataImage {
 
@@ -88,7 +87,7 @@ public final class MetadataImage {
         return appliedIndex;
     }
 
-    /** The cluster's id, or an empty string before it has one. */
+    /** The cluster ID, or an empty string before it is assigned. */
     public String clusterId() {
         return clusterId;
     }
@@ -106,12 +105,15 @@ public final class MetadataImage {
         return topics.all();
     }
 
-    /** Whether no topic came or went between the two, of which one evolved into the other. */
+    /**
+     * Whether no topic was created or deleted between the two images, one of which evolved from the
+     * other.
+     */
     public boolean hasSameTopics(MetadataImage other) {
         return topics.hasSameNames(other.topics);
     }
 
-    /** The existing topic whose name metrics could not tell from this one, or null. */
+    /** The existing topic whose name collides with this one in metrics, or null. */
     public @Nullable String collidingTopic(String name) {
         return topics.colliding(name);
     }
@@ -130,32 +132,32 @@ public final class MetadataImage {
         return nodes.node(id);
     }
 
-    /** All registered nodes, fenced ones too, by id. */
+    /** All registered nodes, including fenced ones, by ID. */
     public Collection<NodeImage> nodes() {
         return nodes.all();
     }
 
-    /** The brokers that are alive, by id. */
+    /** The unfenced brokers, by ID. */
     public List<NodeImage> brokers() {
         return nodes.alive(NodeRole.BROKER);
     }
 
-    /** The gateways that are alive, by id. */
+    /** The unfenced gateways, by ID. */
     public List<NodeImage> gateways() {
         return nodes.alive(NodeRole.GATEWAY);
     }
 
-    /** The settings given to that resource itself, by name; empty when there are none. */
+    /** That resource's overrides, by name; empty if there are none. */
     public Map<String, String> configs(ConfigResource resource) {
         return configs.of(resource);
     }
 
-    /** The resources that have settings of their own. */
+    /** The resources that have overrides. */
     public Collection<ConfigResource> configuredResources() {
         return configs.resources();
     }
 
-    /** The finalized levels of features that are on, by name. */
+    /** The finalized levels of the enabled features, by name. */
     public Map<String, Short> features() {
         return features.levels();
     }
@@ -269,7 +271,7 @@ public final class MetadataImage {
         };
     }
 
-    /** Settings go with their topic: the next one of this name begins without them. */
+    /** Settings are deleted with their topic, so a new topic with this name starts without them. */
     private ConfigsImage configsAfter(TopicEvent event) {
         return event instanceof TopicDeleted deleted
                 ? configs.without(ConfigResource.topic(topics.existing(deleted.topicId()).name()))

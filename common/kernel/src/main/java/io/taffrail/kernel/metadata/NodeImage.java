@@ -6,13 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A registered broker or gateway.
- *
  * @param epoch the index of the registration in the metadata log; a later registration of the same
- *     id has a higher one and so fences the earlier
- * @param incarnationId chosen by the process when it starts; tells a retry from a second process
- * @param rack where the node stands, or null
- * @param fenced whether the node may not lead, replicate or be shown to clients
- * @param logDirectories the broker's directories, by the ids written in them
+ * ID has a higher one and so fences the earlier
+ * @param incarnationId chosen by the process at startup; distinguishes a retry from a second
+ * process
+ * @param rack the node's rack, or null
+ * @param fenced whether the node is barred from leading, replicating and being advertised to
+ * clients
+ * @param logDirectories the IDs of the broker's directories
  */
 public record NodeImage(
         int id,
@@ -30,12 +31,12 @@ public record NodeImage(
         logDirectories = List.copyOf(logDirectories);
     }
 
-    /** Whether the node serves: registered, heard from, and not on its way out. */
+    /** Whether the node is unfenced and not shutting down. */
     public boolean isActive() {
         return !fenced && !inControlledShutdown;
     }
 
-    /** The endpoint of that listener, or the first one when it has none of that name, or null. */
+    /** The endpoint of that listener, otherwise the first endpoint, or null if there is none. */
     public @Nullable Endpoint endpoint(String listener) {
         for (Endpoint endpoint : endpoints) {
             if (endpoint.listener().equals(listener)) {
@@ -46,7 +47,7 @@ public record NodeImage(
     }
 
     NodeImage withFenced(boolean nowFenced) {
-        // A fenced node has finished leaving; when it is back, it is back to serve.
+        // Fencing completes a controlled shutdown, and an unfenced node is active again.
         return new NodeImage(
                 id, role, epoch, incarnationId, endpoints, rack, nowFenced, false, logDirectories);
     }

@@ -1,11 +1,11 @@
 package io.taffrail.kernel.metadata;
 
-/** What a node is for; its id says so, because Kafka's clients see both kinds in one list. */
+/** A node's role. It is derived from the ID, because Kafka's clients see both roles in one list. */
 public enum NodeRole {
     BROKER,
     GATEWAY;
 
-    /** Ids from here on are gateways'. */
+    /** IDs from this one on belong to gateways. */
     public static final int FIRST_GATEWAY_ID = 1000;
 
     public static NodeRole of(int nodeId) {

@@ -6,21 +6,22 @@ import java.util.UUID;
 
 /**
  * The replicas of a partition and its leader.
- *
  * @param replicas all replicas; the first is the preferred leader
- * @param isr the replicas known to have everything that was acknowledged
- * @param elr replicas that left the ISR below the minimum but still have everything (KIP-966)
- * @param lastKnownElr the last such set, for a person who must choose after a disaster
- * @param leader the leader's id, or {@link #NO_LEADER}
- * @param leaderEpoch rises with each change of leader or coordinator; fences those before
- * @param partitionEpoch rises with each change of anything here; fences stale ISR requests
- * @param addingReplicas replicas that a reassignment brings
- * @param removingReplicas replicas that a reassignment takes away
+ * @param isr the replicas known to have all acknowledged records
+ * @param elr replicas that left the ISR while it was below the minimum, and still have all
+ * committed records (KIP-966)
+ * @param lastKnownElr the last such set, for an operator who must choose a leader after a disaster
+ * @param leader the leader's ID, or {@link #NO_LEADER}
+ * @param leaderEpoch incremented with each change of leader or coordinator; fences their
+ * predecessors
+ * @param partitionEpoch incremented with every change; fences stale ISR requests
+ * @param addingReplicas replicas that a reassignment is adding
+ * @param removingReplicas replicas that a reassignment is removing
  * @param directories the log directory of each replica, in the order of {@code replicas}; {@link
- *     #UNASSIGNED_DIRECTORY} where the broker chooses
- * @param coordinator the gateway that writes to it when its topic is coordinated ({@link
- *     CoordinatedTopics}), or {@link #NO_COORDINATOR}; a change raises the leader epoch, so that
- *     what the one before still sends is refused
+ * #UNASSIGNED_DIRECTORY} if the broker chooses
+ * @param coordinator the gateway that writes to the partition if its topic is one of the {@link
+ * CoordinatedTopics}, or {@link #NO_COORDINATOR}; a change increments the leader epoch, so that the
+ * previous coordinator's writes are rejected
  */
 public record PartitionImage(
         int partition,
@@ -50,7 +51,7 @@ public record PartitionImage(
         directories = List.copyOf(directories);
     }
 
-    /** A new partition: every replica is in sync, for there is nothing to have missed. */
+    /** A new partition. Its replicas start in sync, because there are no records yet. */
     public static PartitionImage created(int partition, List<Integer> replicas, List<Integer> isr) {
         return new PartitionImage(
                 partition,
@@ -84,7 +85,7 @@ public record PartitionImage(
         return isr.contains(nodeId) || elr.contains(nodeId);
     }
 
-    /** Whether it is on its way to other replicas (KIP-455). */
+    /** Whether a reassignment is in progress (KIP-455). */
     public boolean isReassigning() {
         return !addingReplicas.isEmpty() || !removingReplicas.isEmpty();
     }
@@ -98,7 +99,7 @@ public record PartitionImage(
                 minInSyncReplicas, replicas.size() - (elr.isEmpty() ? addingReplicas.size() : 0));
     }
 
-    /** The replicas that it has, or is to have once a reassignment is through. */
+    /** The replicas after any reassignment in progress has completed. */
     public List<Integer> targetReplicas() {
         return replicas.stream().filter(id -> !removingReplicas.contains(id)).toList();
     }
@@ -109,12 +110,11 @@ public record PartitionImage(
     }
 
     /**
-     * The same partition on other replicas. When one of those before is let go, the leader epoch
-     * rises even under the same leader: a fetch that it sent then cannot count as one of its next
-     * life here, which starts with nothing.
-     *
-     * @param adding which of the new replicas a reassignment brings
-     * @param removing which of the new replicas a reassignment takes away in the end
+     * A copy with different replicas. If a replica is removed, the leader epoch is incremented even
+     * under the same leader, so that its old fetches cannot count for it if it is later added again
+     * with an empty log.
+     * @param adding the new replicas that a reassignment is adding
+     * @param removing the new replicas that a reassignment will finally remove
      */
     public PartitionImage withReplicas(
             List<Integer> newReplicas,
@@ -144,7 +144,7 @@ public record PartitionImage(
         return at < 0 ? UNASSIGNED_DIRECTORY : directories.get(at);
     }
 
-    /** The same partition under another leader: the leader epoch rises, and with it fences. */
+    /** A copy with a new leader. The incremented leader epoch fences the previous one. */
     public PartitionImage withLeader(int newLeader, List<Integer> newIsr, List<Integer> newElr) {
         return withLeader(newLeader, newIsr, newElr, leaderEpoch);
     }
@@ -169,7 +169,7 @@ public record PartitionImage(
                 coordinator);
     }
 
-    /** The same leader with another ISR: its epoch stays, for it goes on leading. */
+    /** A copy with a new ISR. The leader and its epoch are unchanged. */
     public PartitionImage withIsr(List<Integer> newIsr, List<Integer> newElr) {
         return new PartitionImage(
                 partition,
@@ -187,8 +187,8 @@ public record PartitionImage(
     }
 
     /**
-     * The same partition written to by another gateway, or by none. Its leader goes on leading, in
-     * a new epoch: that is what fences the gateway before.
+     * A copy with a new coordinator, or none. The leader is unchanged, and the new leader epoch
+     * fences the previous coordinator.
      */
     public PartitionImage withCoordinator(int gatewayId) {
         return new PartitionImage(
@@ -206,7 +206,7 @@ public record PartitionImage(
                 gatewayId);
     }
 
-    /** Remembers the last replica that had everything, when none has any more. */
+    /** Records the last complete replicas when both the ISR and the ELR become empty. */
     private List<Integer> lastKnownElr(List<Integer> newIsr, List<Integer> newElr) {
         boolean isAnybodyLeft = !newIsr.isEmpty() || !newElr.isEmpty();
         if (isAnybodyLeft) {

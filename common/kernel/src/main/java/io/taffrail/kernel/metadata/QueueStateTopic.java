@@ -1,7 +1,7 @@
 package io.taffrail.kernel.metadata;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /** The compacted topic in which brokers store the progress of share groups. */
@@ -17,7 +17,7 @@ public final class QueueStateTopic {
         return level >= RulesLevels.QUEUES
                 ? null
                 : new Rejected(
-                        Rejection.UNSUPPORTED_VERSION,
+                        ErrorCode.UNSUPPORTED_VERSION,
                         "share groups require %s level %d, but the cluster is at level %d: upgrade all nodes, then run kafka-features upgrade --feature %s=%d"
                                 .formatted(
                                         RulesLevels.FEATURE,

@@ -88,7 +88,7 @@ public final class RecoveryImage {
         return name.equals(deletedNames.get(topicId));
     }
 
-    /** Whether {@link #wasDeleted} may have forgotten a deletion. */
+    /** Whether old deletions may have been dropped, so that {@link #wasDeleted} misses them. */
     public boolean isFull() {
         return deletions.size() >= DELETED_TOPICS_MAX;
     }
@@ -228,7 +228,7 @@ public final class RecoveryImage {
         };
     }
 
-    /** The events that make this out of an empty one. */
+    /** The events that rebuild this image from an empty one. */
     List<MetadataEvent> events() {
         var events = new ArrayList<MetadataEvent>();
         events.add(

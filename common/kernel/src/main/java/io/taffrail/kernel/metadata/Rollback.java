@@ -2,15 +2,14 @@ package io.taffrail.kernel.metadata;
 
 import org.jspecify.annotations.Nullable;
 
-/** Recognizes metadata that was restored from an older copy, by values that can only grow. */
+/** Detects metadata that was restored from an older copy, by values that can only increase. */
 public final class Rollback {
 
     private Rollback() {}
 
     /**
-     * What the controller has forgotten, or null.
-     *
-     * @param known what a node had before it requested {@code current}
+     * What the controller has lost, or null.
+     * @param known the image that a node had before it requested {@code current}
      */
     public static @Nullable String between(MetadataImage known, MetadataImage current) {
         if (known.clusterId().isEmpty()) {

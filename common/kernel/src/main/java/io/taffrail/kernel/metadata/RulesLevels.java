@@ -1,27 +1,26 @@
 package io.taffrail.kernel.metadata;
 
 /**
- * The levels of the rules that a node works by, both included. The cluster is at one of them; a
- * node that does not know it must not take part (KIP-584).
- *
- * @param min the lowest level that the node supports
- * @param max the highest level that the node supports
+ * The inclusive range of rules levels that a node supports. The cluster is at one level, and a node
+ * that does not support it must not join (KIP-584).
+ * @param min the lowest supported level
+ * @param max the highest supported level
  */
 public record RulesLevels(short min, short max) {
 
-    /** The name of the feature whose level it is. */
+    /** The name of the feature that holds the level. */
     public static final String FEATURE = "taffrail.rules";
 
     /** What this build supports. docs/reference/rules-levels.md lists what each level enables. */
     public static final RulesLevels SUPPORTED = new RulesLevels((short) 1, (short) 7);
 
-    /** The level from which on gateways coordinate groups. */
+    /** The level from which gateways coordinate groups. */
     public static final short COORDINATED_GROUPS = 3;
 
-    /** The level from which on every broker can replicate a compacted log. */
+    /** The level from which every broker can replicate a compacted log. */
     public static final short COMPACTED_LOGS = 5;
 
-    /** The level from which on every node can take part in transactions. */
+    /** The level from which every node can take part in transactions. */
     public static final short TRANSACTIONS = 5;
 
     /**
@@ -85,7 +84,10 @@ public record RulesLevels(short min, short max) {
     /** From this level on, the owner of idempotency keys can use spare transactional ids. */
     public static final short SPARE_KEY_IDS = 7;
 
-    /** Stored schema references to the latest version have their pinned version beside them. */
+    /**
+     * From this level on, a stored schema reference to the latest version includes its pinned
+     * version.
+     */
     public static final short PINNED_REFERENCES = 7;
 
     public boolean include(short level) {

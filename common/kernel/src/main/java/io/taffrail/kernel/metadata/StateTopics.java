@@ -1,7 +1,7 @@
 package io.taffrail.kernel.metadata;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +55,7 @@ public final class StateTopics {
     public static @Nullable Rejected writeObjection(String topic) {
         return contains(topic) && !topic.equals(SCHEMAS)
                 ? new Rejected(
-                        Rejection.INVALID_TOPIC_EXCEPTION,
+                        ErrorCode.INVALID_TOPIC_EXCEPTION,
                         "only nodes can write to " + topic + ": use another topic")
                 : null;
     }

@@ -8,9 +8,8 @@ import org.pcollections.TreePVector;
 
 /**
  * A topic.
- *
- * @param id never used twice, so that a topic that is created again under the old name is another
- * @param internal whether the platform itself keeps its state in it
+ * @param id never reused, so that a topic recreated under the same name is a different topic
+ * @param internal whether the cluster stores its own state in it
  * @param partitions by partition number, without gaps
  */
 public record TopicImage(UUID id, String name, boolean internal, List<PartitionImage> partitions) {

@@ -2,15 +2,15 @@ package io.taffrail.kernel.metadata;
 
 import java.util.Optional;
 
-/** What a topic may be called; Kafka's rules, because every client and tool knows them. */
+/** Validates topic names by Kafka's rules, which all clients and tools expect. */
 public final class TopicNames {
 
-    /** The bound comes from file systems: a directory is called after the topic and a partition. */
+    /** A file system limit: a directory is named after the topic and a partition. */
     public static final int LENGTH_MAX = 249;
 
     private TopicNames() {}
 
-    /** Why the name cannot be used, or nothing. */
+    /** Why the name is invalid, or empty. */
     public static Optional<String> objection(String name) {
         if (name.isEmpty()) {
             return Optional.of("the topic name must not be empty");
@@ -34,8 +34,8 @@ public final class TopicNames {
     }
 
     /**
-     * The name with dots as underscores. Metrics cannot tell the two apart, so two topics must not
-     * have the same.
+     * The name with dots replaced by underscores. Metrics cannot distinguish the two, so this key
+     * must be unique among topics.
      */
     public static String collisionKey(String name) {
         return name.replace('.', '_');

@@ -14,7 +14,7 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.TreePMap;
 
-/** The topics of a {@link MetadataImage}, found by name, by id and by what metrics call them. */
+/** The topics of a {@link MetadataImage}, indexed by name, ID and collision key. */
 final class TopicsImage {
 
     static final TopicsImage EMPTY =
@@ -22,7 +22,7 @@ final class TopicsImage {
 
     private final TreePMap<String, TopicImage> topics;
     private final PMap<UUID, String> namesById;
-    // So that the creation of a topic does not search all of them.
+    // Lets topic creation check for collisions without scanning all topics.
     private final PMap<String, String> namesByCollisionKey;
 
     private TopicsImage(
@@ -47,7 +47,10 @@ final class TopicsImage {
         return topics.values();
     }
 
-    /** Whether no topic came or went between the two, of which one evolved into the other. */
+    /**
+     * Whether no topic was created or deleted between the two images, one of which evolved from the
+     * other.
+     */
     boolean hasSameNames(TopicsImage other) {
         return namesById == other.namesById;
     }

@@ -1,8 +1,8 @@
 package io.taffrail.kernel.metadata;
 
 /**
- * Bytes that are not what they should be: cut short, damaged, or written by a newer version. Never
- * guessed around, because a wrong image is worse than a node that stops.
+ * Metadata that is truncated, damaged, or written by a newer version. It is never worked around,
+ * because a wrong image is worse than a node that stops.
  */
 public final class UnreadableMetadata extends RuntimeException {
     private static final long serialVersionUID = 1L;

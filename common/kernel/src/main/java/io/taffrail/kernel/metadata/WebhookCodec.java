@@ -6,7 +6,7 @@ import io.taffrail.kernel.access.Webhook;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of a webhook. The layout is in {@code docs/formats/webhooks.md}. */
+/** Encodes and decodes a webhook. The layout is in {@code docs/formats/webhooks.md}. */
 final class WebhookCodec {
 
     private WebhookCodec() {}
@@ -39,7 +39,7 @@ final class WebhookCodec {
         return new Webhook.Id(in.text(), in.text());
     }
 
-    /** What follows the id; null for a deletion. */
+    /** Reads the fields that follow the id. Returns null for a deletion. */
     static @Nullable Webhook read(FieldReader in, Webhook.Id id) {
         if (!in.bool()) {
             return null;

@@ -1,7 +1,6 @@
 /**
- * The cluster's metadata as values: one immutable {@link
- * io.taffrail.kernel.metadata.MetadataImage}, the events that alone may change it, and their bytes.
- * No thread owns anything here; any thread may share an image.
+ * The cluster metadata as values: the immutable {@link io.taffrail.kernel.metadata.MetadataImage},
+ * the events that are the only way to change it, and their encoding. Any thread may share an image.
  */
 @NullMarked
 package io.taffrail.kernel.metadata;

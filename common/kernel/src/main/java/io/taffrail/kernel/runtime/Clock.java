@@ -1,6 +1,6 @@
 package io.taffrail.kernel.runtime;
 
-/** The time of day and a stopwatch, passed in so that a simulation can own both. */
+/** Wall-clock and monotonic time. It is injected so that a simulation can control both. */
 public interface Clock {
 
     /** Milliseconds since the epoch; may jump when the machine's clock is set. */
@@ -9,7 +9,7 @@ public interface Clock {
     /** A monotonic reading in nanoseconds, for measuring durations only. */
     long nanoTime();
 
-    /** The machine's own clock: the one place that reads it. */
+    /** The system clock. No other code reads it directly. */
     static Clock system() {
         return SystemClock.INSTANCE;
     }

@@ -1,29 +1,30 @@
 package io.taffrail.kernel.runtime;
 
 /**
- * One thread that owns some state: tasks run one at a time, in the order in which they were
- * offered. Everything that a loop owns is touched by its thread alone, so it needs no lock.
+ * An event loop: one thread that runs tasks one at a time, in submission order. Only that thread
+ * accesses the loop's state, so the state needs no lock.
  */
 public interface Loop {
 
     /**
-     * Queues a task unless the mailbox is full. A caller that gets {@code false} must push back on
-     * the sender of the work.
-     *
+     * Queues a task unless the mailbox is full. A caller that gets {@code false} must apply
+     * backpressure to the sender.
      * @return whether the task was queued
      */
     boolean offer(Runnable task);
 
     /**
-     * Queues a task that must not be refused: a completion of work that was itself admitted through
-     * {@link #offer}, so that the number of such tasks is bounded by it.
+     * Queues a task regardless of the mailbox limit. Use it only to complete work that was admitted
+     * through {@link #offer}, which limits the number of such tasks.
      */
     void execute(Runnable task);
 
     /** Runs the task on this loop once {@code delayMs} have passed, unless it is cancelled. */
     Timer schedule(long delayMs, Runnable task);
 
-    /** Runs the task on this loop after everything that is queued now, before the loop rests. */
+    /**
+     * Runs the task on this loop after all tasks that are currently queued, before the loop sleeps.
+     */
     void whenIdle(Runnable task);
 
     boolean isCurrent();
@@ -31,7 +32,7 @@ public interface Loop {
     /** Stops after the task that is running; queued tasks and timers are dropped. */
     void close();
 
-    /** A scheduled task that can be called off. */
+    /** A scheduled task that can be cancelled. */
     interface Timer {
         void cancel();
     }

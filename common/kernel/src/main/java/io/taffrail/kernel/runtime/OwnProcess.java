@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process of a node that was started for nothing else. It ends as soon as the node lacks memory
- * or a thread that it cannot serve without: its supervisor starts it again, and a node that answers
- * some and leaves others waiting is worse than none. A node within another program does not own its
- * process, and never ends it.
+ * The process of a node that has the JVM to itself. It exits as soon as the node runs out of memory
+ * or loses an essential thread, so that its supervisor restarts it: a node that serves some
+ * requests and leaves others waiting is worse than a stopped node. A node that is embedded in
+ * another program never exits the process.
  */
 public final class OwnProcess {
 
-    /** A bug, or a thread that is gone. */
+    /** The exit status after a bug or the death of an essential thread. */
     public static final int EXIT_BROKEN = 70;
 
-    /** As the JVM itself ends when it is told to by {@code -XX:+ExitOnOutOfMemoryError}. */
+    /** The status that the JVM uses with {@code -XX:+ExitOnOutOfMemoryError}. */
     public static final int EXIT_OUT_OF_MEMORY = 3;
 
     private static final long LOOK_MS = 250;
@@ -36,12 +36,12 @@ public final class OwnProcess {
     private static final ThreadWatch THREADS = new ThreadWatch();
     private static final CountDownLatch STOPPING = new CountDownLatch(1);
 
-    /** Written beforehand, since there may be no memory for it when it is needed. */
+    /** Built in advance, because there may be no memory left when a message is needed. */
     private static volatile @Nullable Map<UsedUpMemory, byte[]> lastWords;
 
     private OwnProcess() {}
 
-    /** Says that this process is there for a node alone; from now on it is watched. */
+    /** Declares that this process runs only a node, and starts monitoring it. */
     public static synchronized void take() {
         if (isTaken()) {
             return;
@@ -64,7 +64,7 @@ public final class OwnProcess {
         return lastWords != null;
     }
 
-    /** The node was told to stop: its threads may end. */
+    /** Records that a shutdown was requested, so essential threads may exit. */
     public static void stops() {
         STOPPING.countDown();
     }
@@ -74,18 +74,16 @@ public final class OwnProcess {
     }
 
     /**
-     * Has the process end when the thread does.
-     *
-     * @param isToldToEnd true before the thread ends in order
+     * Exits the process if the thread dies.
+     * @param isToldToEnd becomes true before an orderly exit of the thread
      */
     public static void needs(Thread thread, BooleanSupplier isToldToEnd) {
         needs(thread.getName(), () -> thread.getState() == Thread.State.TERMINATED, isToldToEnd);
     }
 
     /**
-     * The same for a thread that other code creates.
-     *
-     * @param isGone also while the thread is still there and does no more of what it is for
+     * Exits the process if a thread that other code creates dies.
+     * @param isGone also true if the thread is alive but no longer does its work
      */
     public static void needs(String name, BooleanSupplier isGone, BooleanSupplier isToldToEnd) {
         if (isTaken()) {
@@ -94,8 +92,8 @@ public final class OwnProcess {
     }
 
     /**
-     * To be called with whatever was caught and is not thrown on. An error of used up memory
-     * strikes any code that runs just then, and leaves half done what it was at.
+     * Call this for every throwable that is caught and not rethrown. An {@code OutOfMemoryError}
+     * can occur in any code, and leaves that code's work incomplete.
      */
     public static void endIfOutOfMemory(@Nullable Throwable failure) {
         Map<UsedUpMemory, byte[]> words = lastWords;
@@ -108,12 +106,12 @@ public final class OwnProcess {
         try {
             write(where(error).getBytes(StandardCharsets.UTF_8));
         } catch (OutOfMemoryError again) {
-            // What had to be said is said.
+            // The main message has already been written.
         }
         Runtime.getRuntime().halt(EXIT_OUT_OF_MEMORY);
     }
 
-    /** Ends the process for a reason that an operator must deal with. */
+    /** Exits the process for a reason that an operator must fix. */
     public static void end(String why) {
         if (isTaken()) {
             write(lastLine(why));
@@ -121,7 +119,7 @@ public final class OwnProcess {
         }
     }
 
-    /** Ends the process after a bug that was told of already. */
+    /** Exits the process after a bug that has already been logged. */
     public static void endBroken() {
         if (isTaken()) {
             Runtime.getRuntime().halt(EXIT_BROKEN);
@@ -157,11 +155,11 @@ public final class OwnProcess {
         return text.toString();
     }
 
-    /** Past everything that could hold a lock or want a buffer. */
+    /** Bypasses everything that could hold a lock or allocate a buffer. */
     private static void write(byte @Nullable [] line) {
         if (line != null) {
             try {
-                // Not to be closed, which would close the output for all.
+                // Not closed, because that would close standard error for the whole process.
                 new FileOutputStream(FileDescriptor.err).write(line);
             } catch (IOException e) {
                 // The message cannot be written anywhere else.

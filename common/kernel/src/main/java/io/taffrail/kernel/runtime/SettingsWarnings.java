@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which settings without a use are to be told of at a start. The services of one process are
- * started with the same settings, and the first of them tells.
+ * Determines the warnings about unused settings to log at startup. The services of one process
+ * share their settings, so only the first service logs the warnings.
  */
 public final class SettingsWarnings {
 
@@ -16,7 +16,7 @@ public final class SettingsWarnings {
 
     private SettingsWarnings() {}
 
-    /** Those that no service of this process was given before. */
+    /** The warnings that have not yet been returned to any service of this process. */
     public static List<String> of(Map<String, String> properties) {
         return SettingsReview.of(properties).stream().filter(TOLD::add).toList();
     }

@@ -1,6 +1,6 @@
 package io.taffrail.kernel.runtime;
 
-/** The machine's clock. */
+/** The system clock. */
 enum SystemClock implements Clock {
     INSTANCE;
 

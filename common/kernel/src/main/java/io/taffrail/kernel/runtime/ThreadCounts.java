@@ -1,6 +1,6 @@
 package io.taffrail.kernel.runtime;
 
-/** How many threads of each kind suit a machine. */
+/** Default thread counts for a machine's cores and heap. */
 public record ThreadCounts(int cores, long heapBytes) {
     public static final ThreadCounts OF_PROCESS =
             new ThreadCounts(

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A loop on a platform thread. Producers hand tasks over through a lock-free queue and wake the
- * thread only when it rests, so that a busy loop costs its callers no system call.
+ * An event loop on a platform thread. Callers submit tasks through a lock-free queue and wake the
+ * thread only if it is parked, so submitting to a busy loop needs no system call.
  */
 public final class ThreadLoop implements Loop {
 
@@ -29,14 +29,14 @@ public final class ThreadLoop implements Loop {
     private final PriorityQueue<ScheduledTask> timers = new PriorityQueue<>();
     private final ArrayDeque<Runnable> idleTasks = new ArrayDeque<>();
 
-    /** What to do when a task throws: a bug, so the owner decides what must stop. */
+    /** Handles an exception from a task. It indicates a bug, so the owner decides what to stop. */
     @FunctionalInterface
     public interface UncaughtFailure {
         void onFailure(Throwable failure);
     }
 
     /**
-     * @param mailboxLimit the number of tasks that {@link #offer} lets wait
+     * @param mailboxLimit the number of queued tasks at which {@link #offer} rejects more
      */
     public ThreadLoop(String name, int mailboxLimit, Clock clock, UncaughtFailure onFailure) {
         this.clock = clock;
@@ -125,7 +125,8 @@ public final class ThreadLoop implements Loop {
 
     private boolean runMailbox() {
         boolean worked = false;
-        // Bounded by what was queued at the start, so that timers and idle tasks get their turn.
+        // Limited to the tasks that are already queued, so that timers and idle tasks are not
+        // starved.
         for (int left = queued.get(); left > 0 && !closed; left--) {
             Runnable task = mailbox.poll();
             if (task == null) {

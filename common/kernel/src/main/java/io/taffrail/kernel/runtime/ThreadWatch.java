@@ -5,7 +5,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Threads that a node cannot serve without. */
+/** Monitors the threads that are essential to a node. */
 final class ThreadWatch {
 
     private final List<Watched> threads = new CopyOnWriteArrayList<>();
@@ -13,16 +13,16 @@ final class ThreadWatch {
     private record Watched(String name, BooleanSupplier isGone, BooleanSupplier isToldToEnd) {}
 
     /**
-     * @param isToldToEnd true before the thread ends in order
+     * @param isToldToEnd becomes true before an orderly exit of the thread
      */
     void add(String name, BooleanSupplier isGone, BooleanSupplier isToldToEnd) {
         threads.add(new Watched(name, isGone, isToldToEnd));
     }
 
-    /** The name of one that has ended without being told to, or null. */
+    /** The name of a thread that exited unexpectedly, or null. */
     @Nullable String findLost() {
         for (Watched each : threads) {
-            // In this order: a thread that is told to end may do so in between.
+            // The order matters: a thread may be asked to stop, and exit, between the two checks.
             if (each.isGone.getAsBoolean()) {
                 if (!each.isToldToEnd.getAsBoolean()) {
                     return each.name;

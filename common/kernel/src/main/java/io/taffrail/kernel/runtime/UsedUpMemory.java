@@ -3,7 +3,7 @@ package io.taffrail.kernel.runtime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which memory of a process is used up, by the error that says so. */
+/** The kind of memory that is exhausted, as determined from an {@code OutOfMemoryError}. */
 enum UsedUpMemory {
     HEAP("its heap of %s is full: increase it, for example with TAFFRAIL_HEAP=512m"),
     DIRECT(
@@ -25,8 +25,8 @@ enum UsedUpMemory {
     }
 
     /**
-     * @param heapBytes what the heap may grow to
-     * @param options the JVM's, as they were typed
+     * @param heapBytes the maximum heap size
+     * @param options the JVM options, as given on the command line
      */
     String describe(long heapBytes, List<String> options) {
         return switch (this) {
@@ -46,12 +46,15 @@ enum UsedUpMemory {
                 .reduce(byDefault, (earlier, last) -> last);
     }
 
-    /** The error among what wraps it, or null. Takes no memory, since there may be none. */
+    /**
+     * The {@code OutOfMemoryError} in the chain of causes, or null. Allocates nothing, because
+     * there may be no memory left.
+     */
     static @Nullable OutOfMemoryError errorIn(@Nullable Throwable failure) {
         Throwable each = failure;
         for (int depth = 0; each != null && depth < CAUSES_MAX; depth++) {
-            // The JVM's other errors are one task's: a page of a file that cannot be read, or a
-            // user's pattern that needs more than a thread's stack.
+            // Other JVM errors affect only one task: an unreadable page of a file, or a user's
+            // pattern that overflows the stack.
             if (each instanceof OutOfMemoryError error) {
                 return error;
             }
@@ -60,7 +63,7 @@ enum UsedUpMemory {
         return null;
     }
 
-    /** Takes no memory either. */
+    /** Allocates nothing. */
     static UsedUpMemory by(OutOfMemoryError error) {
         String message = error.getMessage();
         if (message == null || message.contains("heap") || message.contains("GC overhead")) {

@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Lets a task of a {@link ThreadLoop} queue much work for another thread and wake it once. Woken
- * for the first item, that thread would handle it alone and go back to sleep.
+ * Lets a task of a {@link ThreadLoop} queue many items for another thread and wake it once. If it
+ * were woken for the first item, that thread would handle only that item and go back to sleep.
  */
 public final class WakeUps {
     private static final Runnable NOTHING = () -> {};
@@ -15,9 +15,8 @@ public final class WakeUps {
     private WakeUps() {}
 
     /**
-     * Gives the executor an empty task when the current task ends.
-     *
-     * @return false, and does nothing, unless this is the thread of a loop
+     * Submits an empty task to the executor when the current task ends.
+     * @return false, without doing anything, if the current thread is not a loop thread
      */
     public static boolean afterTask(Executor sleeper) {
         if (!(Thread.currentThread() instanceof LoopThread thread)) {
@@ -41,7 +40,7 @@ public final class WakeUps {
                 try {
                     sleepers.removeLast().execute(NOTHING);
                 } catch (RejectedExecutionException closed) {
-                    // It ran its queue when it closed.
+                    // The executor drained its queue when it closed.
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.taffrail.kernel.runtime;
 
-/** Counts the time that a thread works for a request against its client's quota. Any thread. */
+/** Charges the thread time spent on a request to the client's quota. Any thread may call it. */
 public interface WorkTimer {
 
     WorkTimer NONE = new WorkTimer() {};

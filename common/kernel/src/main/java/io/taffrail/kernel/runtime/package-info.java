@@ -1,4 +1,4 @@
-/** Time and threads as parameters: a {@link Clock} to read, and a {@link Loop} to run on. */
+/** Injectable time and threads: a {@link Clock} to read, and a {@link Loop} to run on. */
 @NullMarked
 package io.taffrail.kernel.runtime;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The answers are those that a stock Kafka gives with the same ACLs. */
+/** The expected decisions are those of Apache Kafka with the same ACLs. */
 class AccessRulesTest {
 
     private static final Principal ALICE = Principal.user("alice");
@@ -26,7 +26,7 @@ class AccessRulesTest {
     private AccessSettings settings = new AccessSettings(true, Set.of(), false);
 
     @Test
-    void withoutAnAuthorizerEverybodyMayDoEverything() {
+    void withoutAnAuthorizerEverythingIsAllowed() {
         settings = AccessSettings.OFF;
         deny(ResourcePattern.literal(TOPIC, "orders"), ALL);
 
@@ -34,7 +34,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void whatNoAclIsAboutIsForSuperUsersAndNodesAlone() {
+    void aResourceWithoutAclsIsOnlyForSuperUsersAndNodes() {
         assertThat(alice().allows(READ, TOPIC, "orders")).isFalse();
         assertThat(rules().of(new Caller(Principal.node("1"), "::1")).allows(READ, TOPIC, "orders"))
                 .isTrue();
@@ -44,7 +44,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void everybodyMayUseWhatNoAclIsAboutWhereTheSettingsSaySo() {
+    void aResourceWithoutAclsIsOpenIfTheSettingsAllowEveryone() {
         settings = new AccessSettings(true, Set.of(), true);
         allow(Principal.user("bob"), ResourcePattern.literal(TOPIC, "orders"), READ);
 
@@ -53,7 +53,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void aVerdictHasTheAclThatDecides() {
+    void aDecisionIncludesTheDecidingAcl() {
         allow(ALICE, ResourcePattern.prefix(TOPIC, "ord"), READ);
         deny(ResourcePattern.literal(TOPIC, "orders"), READ);
 
@@ -70,7 +70,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void anAclIsAboutOneNameOrABeginningOrAll() {
+    void anAclMatchesALiteralNameAPrefixOrAll() {
         allow(ALICE, ResourcePattern.literal(TOPIC, "orders"), READ);
         allow(ALICE, ResourcePattern.prefix(TOPIC, "pay"), READ);
         allow(Principal.EVERYONE, ResourcePattern.literal(GROUP, "*"), READ);
@@ -83,7 +83,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void aDenialWinsOverWhateverAllows() {
+    void aDenyAclOverridesAnyAllowAcl() {
         allow(ALICE, ResourcePattern.literal(TOPIC, "*"), ALL);
         deny(ResourcePattern.prefix(TOPIC, "secret-"), READ);
 
@@ -95,7 +95,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void whoMayReadOrWriteMayAlsoDescribe() {
+    void readAndWriteImplyDescribe() {
         allow(ALICE, ResourcePattern.literal(TOPIC, "in"), READ);
         allow(ALICE, ResourcePattern.literal(TOPIC, "out"), ALTER_CONFIGS);
 
@@ -106,7 +106,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void anAclHoldsForAnAddressOrARange() {
+    void anAclAppliesToAnAddressOrARange() {
         ResourcePattern orders = ResourcePattern.literal(TOPIC, "orders");
         image = image.with(new Acl(orders, ALICE, "10.1.0.0/16", READ, true));
         image = image.with(new Acl(orders, ALICE, "10.1.2.3", WRITE, true));
@@ -121,7 +121,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void whoMayWriteToSomeTopicIsKnownWithoutItsName() {
+    void writePermissionOnAnyTopicCanBeCheckedWithoutAName() {
         assertThat(alice().allowsAny(WRITE, TOPIC)).isFalse();
 
         allow(ALICE, ResourcePattern.prefix(TOPIC, "secret-plans"), WRITE);
@@ -132,7 +132,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void anAclThatIsRemovedHoldsNoMore() {
+    void aRemovedAclNoLongerApplies() {
         allow(ALICE, ResourcePattern.literal(TOPIC, "orders"), READ);
         image = image.without(image.acls().getFirst());
 
@@ -142,7 +142,7 @@ class AccessRulesTest {
 
     /** Kafka has no such rule. */
     @Test
-    void credentialsOfOthersNeedAnAclAndYieldNothingNew() {
+    void changingCredentialsOfOthersNeedsAnAclAndGrantsNoNewPermissions() {
         settings = new AccessSettings(true, Set.of(Principal.user("root")), true);
         assertThat(CredentialRights.objectionToKey(alice(), "bob")).contains("CREATE_TOKENS");
         assertThat(CredentialRights.objectionToPassword(alice(), "bob")).contains("ALTER");

@@ -9,9 +9,9 @@ class QuotaEntityTest {
     private static final String KEY = "producer_byte_rate";
 
     @Test
-    void theNearestQuotaHolds() {
+    void theMostSpecificQuotaApplies() {
         AccessImage image = AccessImage.EMPTY;
-        // From the farthest to the nearest, in the order that Kafka documents.
+        // From the least to the most specific, in the order that Kafka documents.
         QuotaEntity[] entities = {
             new QuotaEntity(null, QuotaEntity.DEFAULT, null),
             new QuotaEntity(null, "app", null),

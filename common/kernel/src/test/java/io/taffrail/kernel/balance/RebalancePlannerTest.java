@@ -243,7 +243,7 @@ class RebalancePlannerTest {
                     assertThat((double) bytes.getMax() - bytes.getMin())
                             .as("bytes")
                             .isLessThanOrEqualTo(RebalancePlanner.TOLERANCE * bytes.getAverage());
-                    // Whatever an even share is, all of it must be copied to the empty broker.
+                    // The empty broker's entire share must be copied to it.
                     assertThat(
                                     (double)
                                             plan.moves().stream()

@@ -24,12 +24,12 @@ class AccessConfigsTest {
                     "User:alice;User:CN=bob,O=Example");
 
     @Test
-    void withoutSettingsEverybodyMayDoEverything() {
+    void withoutSettingsEverythingIsAllowed() {
         assertThat(mayWrite(AccessConfigs.rules(MetadataImage.EMPTY, Map.of()), "carol")).isTrue();
     }
 
     @Test
-    void superUsersMayDoEverythingAndOthersWhatAclsAllow() {
+    void superUsersHaveAllPermissionsAndOthersThoseOfTheirAcls() {
         AccessRules rules = AccessConfigs.rules(MetadataImage.EMPTY, CLOSED);
 
         assertThat(mayWrite(rules, "alice")).isTrue();
@@ -38,7 +38,7 @@ class AccessConfigsTest {
     }
 
     @Test
-    void whatTheControllersCloseIsClosedAtEveryNode() {
+    void theControllersRestrictionsApplyOnEveryNode() {
         MetadataImage image = MetadataImage.EMPTY;
         for (var setting : CLOSED.entrySet()) {
             image =
@@ -59,7 +59,7 @@ class AccessConfigsTest {
     }
 
     @Test
-    void aSuperUserWithoutATypeIsRefusedWithWhatToWrite() {
+    void aSuperUserWithoutATypeIsRejectedWithTheRemedy() {
         assertThatThrownBy(() -> AccessConfigs.superUsers("alice"))
                 .hasMessage("invalid principal 'alice': use User:NAME, for example User:alice");
     }

@@ -3,7 +3,7 @@ package io.taffrail.kernel.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConfigsTest {
 
     @Test
-    void everyDefaultIsAllowedByItsOwnBound() {
+    void everyDefaultSatisfiesItsConstraint() {
         for (ConfigKey key : TopicConfigs.all().keys()) {
             assertThat(key.refusal(key.defaultValue())).as(key.name()).isEmpty();
         }
@@ -44,7 +44,7 @@ class ConfigsTest {
         "compression.type,producer",
         "unclean.leader.election.enable,false"
     })
-    void defaultsAreKafkas(String name, String value) {
+    void defaultsMatchKafka(String name, String value) {
         assertThat(TopicConfigs.key(name).defaultValue()).isEqualTo(value);
     }
 
@@ -58,7 +58,7 @@ class ConfigsTest {
     }
 
     @Test
-    void throttledReplicasHoldThePairsThatTheyName() {
+    void throttledReplicasContainTheListedPairs() {
         var some = ThrottledReplicas.of("0:1, 1:3");
         assertThat(some.holds(0, 1)).isTrue();
         assertThat(some.holds(1, 3)).isTrue();
@@ -68,7 +68,7 @@ class ConfigsTest {
     }
 
     @Test
-    void aRecordIsSyncedBeforeItIsAcknowledgedUnlessSomebodySaysOtherwise() {
+    void byDefaultARecordIsSyncedBeforeItIsAcknowledged() {
         assertThat(
                         new EffectiveConfigs(MetadataImage.EMPTY, 0, Map.of())
                                 .topicLong("orders", TopicConfigs.FLUSH_MESSAGES))
@@ -87,14 +87,14 @@ class ConfigsTest {
         "confluent.value.subject.name.strategy,MyStrategy,'confluent.value.subject.name.strategy MyStrategy is not one of io.confluent.kafka.serializers.subject.TopicNameStrategy, io.confluent.kafka.serializers.subject.RecordNameStrategy, io.confluent.kafka.serializers.subject.TopicRecordNameStrategy, TopicNameStrategy, RecordNameStrategy, TopicRecordNameStrategy'",
         "no.such.thing,1,no.such.thing is not a topic setting: check the name"
     })
-    void aValueThatCannotBeIsRefusedWithItsNameItsBoundAndARemedy(
+    void anInvalidValueIsRejectedWithItsNameItsLimitAndARemedy(
             String name, String value, String message) {
         assertThat(TopicConfigs.refusal(Map.of(name, value)))
-                .contains(new Rejected(Rejection.INVALID_CONFIG, message));
+                .contains(new Rejected(ErrorCode.INVALID_CONFIG, message));
     }
 
     @Test
-    void whatWouldHaveNoEffectIsRefused() {
+    void aSettingWithoutEffectIsRejected() {
         assertThat(TopicConfigs.refusal(Map.of("remote.storage.enable", "true"))).isPresent();
         assertThat(TopicConfigs.refusal(Map.of("remote.storage.enable", "false"))).isEmpty();
         assertThat(TopicConfigs.refusal(Map.of("preallocate", "true"))).isPresent();
@@ -102,7 +102,7 @@ class ConfigsTest {
     }
 
     @Test
-    void bothPoliciesMayHoldTogether() {
+    void bothPoliciesCanBeCombined() {
         assertThat(TopicConfigs.refusal(Map.of("cleanup.policy", "compact, delete"))).isEmpty();
         MetadataImage image = with(ConfigResource.topic("t"), "cleanup.policy", "compact, delete");
         assertThat(
@@ -124,7 +124,7 @@ class ConfigsTest {
     }
 
     @Test
-    void theNearestPlaceDecides() {
+    void theMostSpecificSourceTakesPrecedence() {
         var image = MetadataImage.EMPTY;
         Map<String, String> file = Map.of("log.retention.ms", "4");
         assertThat(value(image, Map.of())).isEqualTo(604_800_000L);
@@ -162,7 +162,7 @@ class ConfigsTest {
     }
 
     @Test
-    void brokersHaveSettingsOfTheirOwn() {
+    void brokersHaveTheirOwnSettings() {
         MetadataImage image = with(ConfigResource.ALL_BROKERS, "num.partitions", "6");
         var configs = new EffectiveConfigs(image, 1, Map.of());
         assertThat(configs.brokerInt(BrokerConfigs.NUM_PARTITIONS)).isEqualTo(6);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ListenerSettingsTest {
 
     @Test
-    void aNodeThatWasToldNothingSpeaksPlainText() {
+    void aNodeUsesPlaintextByDefault() {
         var settings = ListenerSettings.NONE;
         assertThat(settings.own()).isEqualTo("KAFKA");
         assertThat(settings.protocol("KAFKA")).isEqualTo(ListenerProtocol.PLAINTEXT);
@@ -29,7 +29,7 @@ class ListenerSettingsTest {
     }
 
     @Test
-    void whatIsNoProtocolIsRefused() {
+    void anUnknownProtocolIsRejected() {
         var settings = new ListenerSettings(Map.of("listener.security.protocol.map", "A:TLS"));
         assertThatThrownBy(() -> settings.protocol("A"))
                 .hasMessage(
@@ -38,7 +38,7 @@ class ListenerSettingsTest {
     }
 
     @Test
-    void theNearestNameOfASettingDecides() {
+    void theMostSpecificNameOfASettingTakesPrecedence() {
         var settings =
                 new ListenerSettings(
                         Map.of(
@@ -55,7 +55,7 @@ class ListenerSettingsTest {
     }
 
     @Test
-    void settingsOfListenersStayOnTheirNodeAndSecretsAreShownToNobody() {
+    void listenerSettingsStayOnTheirNodeAndSecretsAreHidden() {
         var file =
                 Map.of(
                         "num.partitions", "3",
@@ -72,7 +72,7 @@ class ListenerSettingsTest {
     }
 
     @Test
-    void aRunningNodeDoesNotTakeThem() {
+    void listenerSettingsCannotBeChangedDynamically() {
         assertThat(
                         BrokerConfigs.refusalOfChange(
                                         Map.of("listener.name.clients.ssl.client.auth", "none"))

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SettingsOfNodesTest {
 
     @Test
-    void theClusterGoesByTheControllersFilesUnlessItWasToldOtherwiseAtRunTime() {
+    void theControllersFilesApplyUnlessOverriddenAtRunTime() {
         MetadataImage image = with(ConfigResource.CONTROLLERS, "min.insync.replicas", "2");
         assertThat(minimum(EffectiveConfigs.ofCluster(image))).isEqualTo(2);
 
@@ -35,7 +35,7 @@ class SettingsOfNodesTest {
     }
 
     @Test
-    void everyDefaultOfTopicsThatBrokersHaveReachesTheTopics() {
+    void everyBrokerDefaultForTopicsReachesTheTopics() {
         for (ConfigKey key : TopicConfigs.all().keys()) {
             for (ConfigKey.Synonym synonym : key.brokerSynonyms()) {
                 String other = key.type() == ConfigType.BOOLEAN ? "true" : "7";
@@ -50,7 +50,7 @@ class SettingsOfNodesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TRUE", "True", " true "})
-    void aBooleanMayBeSpelledAsKafkaTakesIt(String spelling) {
+    void aBooleanAcceptsKafkasSpellings(String spelling) {
         var configs =
                 new EffectiveConfigs(
                         MetadataImage.EMPTY, 1, Map.of("unclean.leader.election.enable", spelling));
@@ -66,7 +66,7 @@ class SettingsOfNodesTest {
                 "replica.fetch.max.bytes",
                 "metric.reporters"
             })
-    void whatKafkaKnowsAndTaffrailDoesNotNeedIsTakenAndListedSo(String name) {
+    void unneededKafkaSettingsAreAcceptedAndListedAsSuch(String name) {
         ConfigKey key = BrokerConfigs.key(name);
         assertThat(key.use().hasEffect()).isFalse();
         assertThat(key.documentation()).contains("it has no effect, because");
@@ -74,7 +74,7 @@ class SettingsOfNodesTest {
     }
 
     @Test
-    void whoGivesASettingThatWouldBeMissedIsTold() {
+    void anUnsupportedOrUnknownSettingCausesAWarning() {
         assertThat(
                         SettingsReview.of(
                                 Map.of(
@@ -97,12 +97,12 @@ class SettingsOfNodesTest {
         "max.message.bytes,message.max.bytes",
         "colour,"
     })
-    void theSettingThatWasProbablyMeantIsNamed(String given, @Nullable String meant) {
+    void theClosestSettingNameIsSuggested(String given, @Nullable String meant) {
         assertThat(SettingsReview.meant(given)).isEqualTo(meant);
     }
 
     @Test
-    void aValueThatCannotHoldStopsTheStart() {
+    void anInvalidValuePreventsTheStart() {
         assertThatThrownBy(() -> SettingsReview.require(Map.of("log.retention.hours", "soon")))
                 .hasMessage("log.retention.hours soon is not an integer");
     }
@@ -117,7 +117,7 @@ class SettingsOfNodesTest {
                 "listeners|x|listeners cannot be set here: set taffrail.broker.host, port, advertised-host and further-listeners, or --host, --kafka-port and --advertise",
                 "num.partitons|3|num.partitons is not a broker setting: check the name"
             })
-    void aRunningBrokerTakesWhatItCanChangeAndTellsWhyNotTheRest(
+    void aRunningBrokerAcceptsDynamicSettingsAndExplainsRejections(
             String name, String value, String message) {
         assertThat(BrokerConfigs.refusalOfChange(Map.of(name, value)).map(Rejected::message))
                 .isEqualTo(Optional.ofNullable(message));
@@ -130,7 +130,7 @@ class SettingsOfNodesTest {
     }
 
     @Test
-    void aNodeTellsWhoAndWhereItIs() {
+    void aNodeReportsItsOwnListenersAndDirectories() {
         var facts =
                 new NodeFacts(
                         3,
@@ -149,7 +149,7 @@ class SettingsOfNodesTest {
     }
 
     @Test
-    void aGroupHasTheBrokersTimesUntilItGetsItsOwn() {
+    void aGroupUsesTheBrokersTimeoutsUnlessItOverridesThem() {
         ConfigKey key = GroupConfigs.key(GroupConfigs.SESSION_TIMEOUT_MS);
         var properties = Map.of("group.consumer.session.timeout.ms", "50000");
         assertThat(
@@ -173,7 +173,7 @@ class SettingsOfNodesTest {
                 "streams.session.timeout.ms|9|streams.session.timeout.ms cannot be set: streams groups are not supported",
                 "consumer.nap.ms|9|consumer.nap.ms is not a group setting: check the name"
             })
-    void aGroupsSettingStaysWithinTheBrokersBounds(String name, String value, String message) {
+    void aGroupsSettingStaysWithinTheBrokersLimits(String name, String value, String message) {
         assertThat(
                         GroupConfigs.refusal(
                                         Map.of(name, value),

@@ -58,7 +58,7 @@ class RealDiskTest {
     }
 
     @Test
-    void appendsGoOnAtTheEndAfterATruncationAndAReopening() throws IOException {
+    void appendsContinueAtTheEndAfterATruncationAndAReopening() throws IOException {
         try (AppendFile file = disk.open(directory.resolve("a"))) {
             file.append(ByteBuffer.wrap(new byte[] {1, 2, 3, 4}));
             file.truncate(2);
@@ -74,7 +74,7 @@ class RealDiskTest {
     }
 
     @Test
-    void aLockIsHeldOnceUntilItIsClosed() throws IOException {
+    void aLockIsExclusiveUntilItIsClosed() throws IOException {
         Path lockFile = directory.resolve(".lock");
         try (var held = disk.lock(lockFile)) {
             assertThat(held).isNotNull();
@@ -88,7 +88,7 @@ class RealDiskTest {
     }
 
     @Test
-    void aRenameReplacesAndADeleteOfNothingIsNoError() throws IOException {
+    void aRenameReplacesAndDeletingAMissingFileIsNoError() throws IOException {
         disk.open(directory.resolve("a")).close();
         disk.open(directory.resolve("b")).close();
         disk.rename(directory.resolve("a"), directory.resolve("b"));
@@ -99,7 +99,7 @@ class RealDiskTest {
 
     @Test
     @Tag("system")
-    void aDiskThatHasNoRoomForAnotherDirectorySaysThatItIsFull() throws Exception {
+    void aDiskWithoutSpaceForADirectoryReportsThatItIsFull() throws Exception {
         int inodes = 3;
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", "nr_inodes=" + inodes, "small", directory) == 0,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Who gets memory, who waits for it and who is refused. */
+/** Which requests get memory, wait for it or are rejected. */
 class MemoryPoolTest {
 
     private static final int STEPS = 2_000;
@@ -28,7 +28,7 @@ class MemoryPoolTest {
     }
 
     @Test
-    void aLargeRequestIsNotPassedBySmallOnes() {
+    void aLargeRequestIsNotOvertakenBySmallOnes() {
         var share = new MemoryPool<String>(BYTES_MAX, WAITING_MAX);
         assertThat(share.ask("first", 60)).isEqualTo(Verdict.TAKEN);
         assertThat(share.ask("large", 80)).isEqualTo(Verdict.WAITS);
@@ -37,7 +37,7 @@ class MemoryPoolTest {
     }
 
     @Test
-    void whatIsLargerThanAllOfItIsServedAlone() {
+    void aRequestLargerThanThePoolIsServedAlone() {
         var share = new MemoryPool<String>(BYTES_MAX, WAITING_MAX);
         share.ask("first", 1);
         assertThat(share.ask("huge", 1_000)).isEqualTo(Verdict.WAITS);
@@ -46,7 +46,7 @@ class MemoryPoolTest {
     }
 
     @Test
-    void whoeverLeavesLetsThoseBehindIn() {
+    void aCancelledRequestUnblocksThoseBehindIt() {
         var share = new MemoryPool<String>(BYTES_MAX, WAITING_MAX);
         share.ask("first", 60);
         share.ask("large", 80);
@@ -55,7 +55,7 @@ class MemoryPoolTest {
     }
 
     @Test
-    void newWorkIsRefusedWhenManyWaitAndWorkUnderWayIsNot() {
+    void newWorkIsRejectedWhenManyWaitButWorkInProgressIsNot() {
         var share = new MemoryPool<Integer>(BYTES_MAX, 1);
         share.ask(0, BYTES_MAX);
         share.ask(1, 1);
@@ -66,7 +66,7 @@ class MemoryPoolTest {
     /** Replay one with {@code -Dseed=}. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void itIsGivenOutInOrderAndNeverBeyondItsBound(long seed) {
+    void memoryIsGrantedInOrderAndNeverBeyondTheLimit(long seed) {
         var random = new Random(seed);
         var share = new MemoryPool<Integer>(BYTES_MAX, WAITING_MAX);
         Map<Integer, Integer> holders = new HashMap<>();

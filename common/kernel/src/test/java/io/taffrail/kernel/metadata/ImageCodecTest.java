@@ -61,7 +61,7 @@ class ImageCodecTest {
     private static final ApiKey KEY = new ApiKey("k1", "alice", "aGFzaA==", 5, ApiKey.NEVER);
 
     @Test
-    void everyEventComesBackAsItWas() {
+    void everyEventRoundTrips() {
         var entry = new MetadataEntry(42, 1_700_000_000_000L, "User:alice", everyEvent());
 
         MetadataEntry read = ImageCodec.decodeEntry(ByteBuffer.wrap(ImageCodec.encode(entry)));
@@ -125,7 +125,7 @@ class ImageCodecTest {
     }
 
     @Test
-    void aCoordinatorIsWrittenBehindThePartitionUnderATagOfItsOwn() {
+    void aCoordinatorIsWrittenAfterThePartitionUnderItsOwnTag() {
         PartitionImage partition =
                 PartitionImage.created(0, List.of(1), List.of(1)).withCoordinator(1_000);
         var entry =
@@ -159,7 +159,7 @@ class ImageCodecTest {
     }
 
     @Test
-    void anImageComesBackAsItWas() {
+    void anImageRoundTrips() {
         MetadataImage image = sampleImage();
 
         MetadataImage read = ImageCodec.decodeImage(ByteBuffer.wrap(ImageCodec.encode(image)));
@@ -180,7 +180,7 @@ class ImageCodecTest {
     }
 
     @Test
-    void anotherVersionIsRefusedAndNamed() {
+    void anotherVersionIsRejectedAndNamed() {
         byte[] bytes = ImageCodec.encode(sampleImage());
         bytes[0] = 2;
 
@@ -190,7 +190,7 @@ class ImageCodecTest {
     }
 
     @Test
-    void bytesThatAreCutShortAnywhereAreRefused() {
+    void inputTruncatedAtAnyPositionIsRejected() {
         byte[] bytes = ImageCodec.encode(sampleImage());
         for (int length = 0; length < bytes.length; length++) {
             ByteBuffer cut = ByteBuffer.wrap(Arrays.copyOf(bytes, length));
@@ -201,7 +201,7 @@ class ImageCodecTest {
     }
 
     @Test
-    void damagedBytesNeverAskForMemoryThatIsNotThere() {
+    void damagedBytesNeverCauseAnExcessiveAllocation() {
         var random = new Random(11);
         byte[] bytes = ImageCodec.encode(new MetadataEntry(42, 1_700, "User:alice", everyEvent()));
         int refused = 0;
@@ -219,7 +219,7 @@ class ImageCodecTest {
     }
 
     @Test
-    void bytesAfterTheEndAreRefused() {
+    void trailingBytesAreRejected() {
         byte[] bytes = ImageCodec.encode(sampleImage());
         byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
 

@@ -41,7 +41,7 @@ class MetadataImageTest {
     }
 
     @Test
-    void aTopicThatIsCreatedAgainHasNoSettingsOfTheOldOne() {
+    void aRecreatedTopicHasNoSettingsOfTheOldOne() {
         UUID second = new UUID(2, 2);
         MetadataImage image =
                 MetadataImage.EMPTY
@@ -59,7 +59,7 @@ class MetadataImageTest {
     }
 
     @Test
-    void namesThatMetricsCannotTellApartCollide() {
+    void namesThatMetricsCannotDistinguishCollide() {
         MetadataImage image = MetadataImage.EMPTY.evolve(created("a.b", TOPIC, 1), 1);
 
         assertThat(image.collidingTopic("a_b")).isEqualTo("a.b");
@@ -68,7 +68,7 @@ class MetadataImageTest {
     }
 
     @Test
-    void partitionsThatAreAddedComeAfterThoseThatAreThere() {
+    void addedPartitionsFollowTheExistingOnes() {
         MetadataImage image =
                 MetadataImage.EMPTY
                         .evolve(created("orders", TOPIC, 1), 1)
@@ -100,7 +100,7 @@ class MetadataImageTest {
     }
 
     @Test
-    void aNodeThatIsFencedAfterItsShutdownComesBackToServe() {
+    void aNodeThatIsFencedAfterItsShutdownCanServeAgain() {
         MetadataImage image =
                 MetadataImage.EMPTY
                         .evolve(new NodeRegistered(node(1)), 1)
@@ -124,7 +124,7 @@ class MetadataImageTest {
     }
 
     @Test
-    void anEventThatDoesNotFitIsABugAndNotIgnored() {
+    void anEventThatContradictsTheImageIsABugAndNotIgnored() {
         assertThatThrownBy(() -> MetadataImage.EMPTY.evolve(new NodeFenced(4, 1), 1))
                 .isInstanceOf(Invariant.Broken.class)
                 .hasMessageContaining("node 4");

@@ -18,7 +18,7 @@ class ThreadWatchTest {
     }
 
     @Test
-    void aThreadIsLostWhenItHasEndedAndWasNotToldTo() {
+    void aThreadThatExitsUnexpectedlyIsReportedAsLost() {
         assertThat(watch.findLost()).isNull();
 
         isGone.set(true);
@@ -27,7 +27,7 @@ class ThreadWatchTest {
     }
 
     @Test
-    void aThreadThatWasToldToEndMayDoSo() {
+    void aThreadThatWasToldToStopMayExit() {
         isToldToEnd.set(true);
         isGone.set(true);
 

@@ -23,12 +23,12 @@ class UsedUpMemoryTest {
                     THREADS | unable to create native thread: possibly out of memory or process/resource limits reached
                     OTHER   | Metaspace
                     """)
-    void theMessageTellsWhichMemoryItIs(UsedUpMemory memory, String message) {
+    void theMessageIdentifiesTheKindOfMemory(UsedUpMemory memory, String message) {
         assertThat(UsedUpMemory.by(new OutOfMemoryError(message))).isEqualTo(memory);
     }
 
     @Test
-    void anErrorIsFoundBelowWhatWrapsItAndNothingElseIsTakenForOne() {
+    void aWrappedErrorIsFoundAndNothingElseMatches() {
         var error = new OutOfMemoryError("Java heap space");
         assertThat(UsedUpMemory.errorIn(new IllegalStateException("failed", error)))
                 .isSameAs(error);
@@ -39,7 +39,7 @@ class UsedUpMemoryTest {
     }
 
     @Test
-    void theSentenceSaysWhatWasGivenAndWhatGivesMore() {
+    void theDescriptionHasTheLimitAndHowToRaiseIt() {
         List<String> options =
                 List.of("-XX:MaxDirectMemorySize=1g", "-XX:MaxDirectMemorySize=512m");
         assertThat(UsedUpMemory.HEAP.describe(HEAP_BYTES, options))

@@ -1,8 +1,8 @@
 package io.taffrail.protocol.access;
 
 /**
- * What one API asks of the rights of its sender. Pure: the same request, rights and metadata give
- * the same ruling.
+ * The permissions that one API requires of its caller. Pure: the same request, permissions and
+ * metadata give the same result.
  */
 @FunctionalInterface
 interface ApiRule {

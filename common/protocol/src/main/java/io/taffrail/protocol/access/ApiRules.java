@@ -31,8 +31,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule of each API, by the table "Operations and Resources on Protocols" in Kafka's
- * documentation, and by what a stock Kafka answers where that says too little.
+ * The authorization rule of each API. The rules follow the table "Operations and Resources on
+ * Protocols" in Kafka's documentation, and Apache Kafka's behaviour where the table is incomplete.
  */
 final class ApiRules {
 
@@ -45,7 +45,7 @@ final class ApiRules {
     }
 
     /**
-     * @throws IllegalStateException for an API that would be open to everybody
+     * @throws IllegalStateException if the API has no rule, which would leave it unprotected
      */
     static ApiRule of(short key) {
         ApiRule rule = find(key);
@@ -60,13 +60,14 @@ final class ApiRules {
 
     private static Map<Short, ApiRule> rules() {
         var rules = new Table();
-        // Who a client is, is not known yet.
+        // The client is not authenticated yet.
         rules.put(ApiKeys.API_VERSIONS, FREE);
         rules.put(ApiKeys.SASL_HANDSHAKE, FREE);
         rules.put(ApiKeys.SASL_AUTHENTICATE, FREE);
 
         rules.put(ApiKeys.PRODUCE, RecordRules::produce);
-        // Its handler asks for each partition at each read, since sessions outlive a request.
+        // The handler authorizes each partition on each read, because fetch sessions outlive a
+        // request.
         rules.put(ApiKeys.FETCH, FREE);
         rules.put(ApiKeys.LIST_OFFSETS, RecordRules::listOffsets);
         rules.put(ApiKeys.OFFSET_FOR_LEADER_EPOCH, RecordRules::offsetForLeaderEpoch);
@@ -77,7 +78,7 @@ final class ApiRules {
         rules.put(ApiKeys.METADATA, MetadataRules::metadata);
         rules.put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, MetadataRules::describeTopicPartitions);
         rules.put(ApiKeys.FIND_COORDINATOR, MetadataRules::findCoordinator);
-        // Every client may know the nodes; what it may do with the cluster, its handler asks.
+        // Any client may list the nodes; the handler computes the authorized operations.
         rules.put(ApiKeys.DESCRIBE_CLUSTER, FREE);
 
         rules.put(
@@ -161,7 +162,7 @@ final class ApiRules {
         rules.put(ApiKeys.DESCRIBE_CLIENT_QUOTAS, cluster(DESCRIBE_CONFIGS));
         rules.put(ApiKeys.ALTER_CLIENT_QUOTAS, cluster(ALTER_CONFIGS));
 
-        // For nodes.
+        // APIs between nodes.
         rules.put(ApiKeys.BROKER_REGISTRATION, cluster(CLUSTER_ACTION));
         rules.put(ApiKeys.BROKER_HEARTBEAT, cluster(CLUSTER_ACTION));
         rules.put(ApiKeys.ALTER_PARTITION, cluster(CLUSTER_ACTION));
@@ -182,8 +183,8 @@ final class ApiRules {
         rules.put(ApiCatalog.QUEUE_STATE, clusterOrClose(CLUSTER_ACTION));
         rules.put(ApiCatalog.REPORT_REPLICAS, clusterOrClose(CLUSTER_ACTION));
 
-        // What only this system has. What is told of nodes, logs and the history is for users too
-        // who may describe the cluster or the topic, as Kafka's DescribeLogDirs is.
+        // Taffrail's own APIs. As with Kafka's DescribeLogDirs, information about nodes, logs and
+        // the history is available to users who may describe the cluster or the topic.
         rules.put(ApiCatalog.HISTORY, OwnRules::history);
         rules.put(ApiCatalog.BROKER_COUNTERS, clusterOrClose(DESCRIBE));
         rules.put(ApiCatalog.BROKER_STATS, clusterOrClose(DESCRIBE));

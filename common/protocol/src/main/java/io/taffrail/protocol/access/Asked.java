@@ -14,11 +14,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request, as its rule sees it.
- *
- * @param message belongs to the rule, which may take parts out of it
- * @param access of the sender
- * @param image has the names of topics that are asked for by id
+ * A request with everything that its authorization rule needs.
+ * @param message owned by the rule, which may remove parts of it
+ * @param access the caller's permissions
+ * @param image resolves topic ids to names
  */
 record Asked(ApiMessage message, short version, Access access, MetadataImage image) {
 
@@ -34,7 +33,9 @@ record Asked(ApiMessage message, short version, Access access, MetadataImage ima
         return access.allows(operation, ResourceKind.TOPIC, name);
     }
 
-    /** A topic that does not exist has no rights: its absence is for the handler to tell. */
+    /**
+     * An unknown topic id is allowed, so that the handler reports that the topic does not exist.
+     */
     boolean allowsTopic(Operation operation, @Nullable String name, Uuid id) {
         // A handler may use either when a request has both.
         String known = nameOf(name, id);
@@ -43,7 +44,7 @@ record Asked(ApiMessage message, short version, Access access, MetadataImage ima
                 && (byId == null || allowsTopic(operation, byId));
     }
 
-    /** The topic's name, by whichever of the two is given; null for an unknown id. */
+    /** The topic's name, from either the name or the id; null for an unknown id. */
     @Nullable String nameOf(@Nullable String name, Uuid id) {
         if (name != null && !name.isEmpty()) {
             return name;
@@ -56,13 +57,13 @@ record Asked(ApiMessage message, short version, Access access, MetadataImage ima
         return topic == null ? null : topic.name();
     }
 
-    /** That error as the answer to all of it. */
+    /** Rejects the whole request with the error. */
     Ruling refused(Errors error) {
         return new Ruling.Refused(
                 Refusal.of(ApiKeys.forId(message.apiKey()), version, message, error));
     }
 
-    /** What the sender lacks, for answers that have a place for it. */
+    /** Describes the missing permission, for responses that have an error message field. */
     String lack(Operation operation, ResourceKind kind, String name) {
         return "%s at %s is not authorized to %s %s %s: add an ACL, for example with kafka-acls"
                 .formatted(

@@ -33,7 +33,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * What a client's request has done, for the APIs whose effect the metadata log does not show. Pure.
+ * Derives audit entries from a request and its response, for the APIs whose effects are not in the
+ * metadata log. Pure.
  */
 final class AuditRules {
 

@@ -38,7 +38,7 @@ public final class AuditTrail {
     private final Queue<Entry> waiting = new ArrayDeque<>();
 
     /**
-     * @param controller completes with whether the entry was stored
+     * @param controller returns a future that reports whether the entry was stored
      */
     public AuditTrail(
             Supplier<MetadataImage> images,

@@ -15,12 +15,12 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
 
-/** Passes what clients have deleted or reset to the audit trail. */
+/** Records clients' deletions and resets in the audit trail. */
 public final class AuditedHandler implements ApiHandler {
 
     /**
-     * A reset and the commit of a consumer that assigns its own partitions are the same request. A
-     * connection that commits again within this time is taken for such a consumer.
+     * An offset reset uses the same request as a commit by a consumer with manual assignment. A
+     * connection that commits again within this time is assumed to be such a consumer.
      */
     private static final long ROUTINE_MS = 600_000;
 
@@ -46,7 +46,7 @@ public final class AuditedHandler implements ApiHandler {
         this.clock = clock;
     }
 
-    /** The same handlers in the same order. */
+    /** Wraps the handlers of audited APIs, keeping their order. */
     public static List<ApiHandler> around(
             Collection<ApiHandler> handlers, AuditTrail trail, Clock clock) {
         return handlers.stream()
@@ -70,7 +70,7 @@ public final class AuditedHandler implements ApiHandler {
     @Override
     public void handle(Exchange exchange) {
         ApiMessage request = exchange.request(ApiMessage.class);
-        // A gateway records the HTTP request that it acts for.
+        // A gateway audits the original HTTP request itself.
         if (!exchange.isOfNode() && AuditRules.concerns(request)) {
             Caller caller = exchange.access().caller();
             InetSocketAddress peer = exchange.peer();

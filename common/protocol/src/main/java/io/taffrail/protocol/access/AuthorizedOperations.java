@@ -17,10 +17,10 @@ import io.taffrail.kernel.access.ResourceKind;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a client is told that it may do, where it asks (KIP-430): a bit for each operation. */
+/** The authorized operations that a client can request (KIP-430), as one bit per operation. */
 public final class AuthorizedOperations {
 
-    /** What an answer says that was not asked for them. */
+    /** The value in a response if the client did not request the operations. */
     public static final int UNTOLD = Integer.MIN_VALUE;
 
     private static final List<Operation> OF_TOPIC =
@@ -56,7 +56,7 @@ public final class AuthorizedOperations {
                 : 0;
     }
 
-    /** The operations that one of these answers names. */
+    /** Decodes the bit field of a response. */
     public static List<Operation> of(int bits) {
         return Arrays.stream(Operation.values())
                 .filter(operation -> (bits & 1 << operation.code()) != 0)

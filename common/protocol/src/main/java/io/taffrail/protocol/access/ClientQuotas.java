@@ -12,19 +12,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients have used of their quotas on this node, and how long they have to wait. Any thread
- * may count.
+ * Tracks clients' quota usage on this node and computes their throttle times. Thread-safe.
  *
- * <p>Times are milliseconds of a clock that never goes back, whatever it started at.
+ * <p>Times are in milliseconds of a monotonic clock with an arbitrary origin.
  */
 public final class ClientQuotas {
 
-    /** After that a client without requests is as new. */
+    /** A client's usage is discarded after this long without requests. */
     private static final long IDLE_MS = TimeUnit.HOURS.toMillis(1);
 
     private static final long CLEAN_MS = TimeUnit.MINUTES.toMillis(1);
 
-    /** The longest wait at once for what a client cannot foresee, as in Kafka. */
+    /** The maximum throttle time for the request and connection quotas, as in Kafka. */
     private static final long SHORT_WAIT_MS = 1_000;
 
     /** Beyond this many recent clients, additional ones share one quota. */
@@ -40,37 +39,35 @@ public final class ClientQuotas {
     private record Counted(Object kind, Object sharers) {}
 
     /**
-     * @param quotas as they hold now
+     * @param quotas supplies the current quotas
      */
     public ClientQuotas(Supplier<AccessImage> quotas) {
         this.quotas = quotas;
     }
 
-    /** Whether there are any, for whomever. */
+    /** Whether any quota is configured. */
     public boolean areSet() {
         return !quotas.get().quotas().isEmpty();
     }
 
     /**
-     * Counts what a client has used.
-     *
-     * @param amount bytes; for {@link QuotaKey#REQUEST_PERCENTAGE} hundredths of a second, and for
-     *     {@link QuotaKey#CONTROLLER_MUTATION_RATE} partitions, negative ones to give them back
-     * @return for how many milliseconds the client has to wait now; 0 within its quota
+     * Records a client's usage.
+     * @param amount bytes; hundredths of a second for {@link QuotaKey#REQUEST_PERCENTAGE};
+     * partitions for {@link QuotaKey#CONTROLLER_MUTATION_RATE}, where a negative amount is a refund
+     * @return the throttle time in milliseconds; 0 if the client is within its quota
      */
     public long count(String user, String clientId, QuotaKey key, double amount, long nowMs) {
         return count(quotas.get().limit(user, clientId, key), key, amount, nowMs);
     }
 
-    /** For how many milliseconds a client has to wait for what it has used before. */
+    /** The client's throttle time in milliseconds for its earlier usage. */
     public long waitMs(String user, String clientId, QuotaKey key, long nowMs) {
         return count(user, clientId, key, 0, nowMs);
     }
 
     /**
-     * Counts a new connection, unless there are too many from its address.
-     *
-     * @return for how many milliseconds the address has to wait; 0 when the connection is taken
+     * Records a new connection, unless its address is over the connection rate quota.
+     * @return the throttle time of the address in milliseconds; 0 if the connection is accepted
      */
     public long countConnection(String address, long nowMs) {
         QuotaKey key = QuotaKey.CONNECTION_CREATION_RATE;
@@ -82,9 +79,7 @@ public final class ClientQuotas {
         return waitMs;
     }
 
-    /**
-     * How many bytes the client may fetch now without exceeding its quota; 0 while it has to wait.
-     */
+    /** How many bytes the client may fetch without exceeding its quota; 0 while it is throttled. */
     int fetchBytesLeft(String user, String clientId, long nowMs) {
         QuotaKey key = QuotaKey.CONSUMER_BYTE_RATE;
         QuotaLimit limit = quotas.get().limit(user, clientId, key);
@@ -99,11 +94,10 @@ public final class ClientQuotas {
     }
 
     /**
-     * Counts against a token bucket, for HTTP clients. They cannot be muted, so their debt must not
-     * expire with a window.
-     *
+     * Records usage in a token bucket, for HTTP clients. They cannot be muted, so their debt must
+     * not expire with a window.
      * @param owner equal objects share the bucket
-     * @return for how many milliseconds the owner has to wait now
+     * @return the owner's throttle time in milliseconds
      */
     public long spend(Object owner, double perS, int burstS, double amount, long nowMs) {
         return use(new Counted(burstS, owner), () -> QuotaUse.bucket(burstS, nowMs), nowMs)
@@ -141,7 +135,7 @@ public final class ClientQuotas {
         }
     }
 
-    /** How many clients, users and addresses are remembered. */
+    /** The number of tracked clients, users and addresses. */
     int size() {
         return uses.size();
     }

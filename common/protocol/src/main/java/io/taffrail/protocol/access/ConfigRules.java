@@ -25,15 +25,18 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Settings: those of a topic or a group need a right to it, all others one to the cluster. */
+/**
+ * Authorizes configuration requests. Topic and group configurations require a permission on that
+ * resource; all others require one on the cluster.
+ */
 final class ConfigRules {
 
     private ConfigRules() {}
 
-    /** What a kind of settings needs. */
+    /** The resource to authorize for a type of configuration, and the error if it is denied. */
     private record Need(ResourceKind kind, String name, Errors denial) {
 
-        /** Null for what has no settings, which the handler says. */
+        /** Null for an unknown resource type, which the handler rejects. */
         static @Nullable Need of(byte type, String name) {
             return switch (ConfigResource.Type.forId(type)) {
                 case TOPIC -> new Need(ResourceKind.TOPIC, name, Errors.TOPIC_AUTHORIZATION_FAILED);

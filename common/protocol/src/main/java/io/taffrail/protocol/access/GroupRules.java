@@ -24,14 +24,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Groups, by themselves and in lists. */
+/** Authorizes requests for groups and filters group listings. */
 final class GroupRules {
 
     private static final Errors DENIED = Errors.GROUP_AUTHORIZATION_FAILED;
 
     private GroupRules() {}
 
-    /** A user who may not describe the cluster sees the groups that he may describe. */
+    /** A user who may not describe the cluster sees only the groups that they may describe. */
     static Ruling list(Asked asked) {
         return asked.access().allowsOnCluster(DESCRIBE)
                 ? Ruling.PASSED
@@ -93,7 +93,7 @@ final class GroupRules {
                 });
     }
 
-    /** A member may read no more of the cluster's topics than it may know of. */
+    /** A member may subscribe only to topics that it may describe. */
     static Ruling heartbeat(Asked asked) {
         var request = asked.request(ConsumerGroupHeartbeatRequestData.class);
         if (!asked.allows(READ, ResourceKind.GROUP, request.groupId())) {
@@ -149,7 +149,9 @@ final class GroupRules {
                         completed);
     }
 
-    /** All of the group or nothing: a member without some of its partitions would look idle. */
+    /**
+     * Hides the whole group, because a member shown without some of its partitions would look idle.
+     */
     private static DescribedGroup visible(Asked asked, DescribedGroup group) {
         boolean isVisible =
                 group.members().stream()

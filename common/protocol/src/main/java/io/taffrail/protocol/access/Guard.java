@@ -12,16 +12,18 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Where the rules of APIs are asked: at listeners, and before a gateway asks for a user. */
+/**
+ * Applies the authorization rules of the APIs: at listeners, and before a gateway sends a request
+ * on behalf of a user.
+ */
 public final class Guard {
 
     private Guard() {}
 
     /**
-     * The same handlers in the same order, each behind the rule of its API.
-     *
-     * @param images the metadata as this node knows them; any thread asks
-     * @throws IllegalStateException when an API has no rule: it would be open to everybody
+     * Wraps each handler with the rule of its API, keeping their order.
+     * @param images this node's current metadata; called from any thread
+     * @throws IllegalStateException if an API has no rule, which would leave it unprotected
      */
     public static List<ApiHandler> before(
             Collection<? extends ApiHandler> handlers, Supplier<MetadataImage> images) {
@@ -31,10 +33,9 @@ public final class Guard {
     }
 
     /**
-     * Sends what a user may ask for, and completes the answer as a listener would.
-     *
-     * @param request in the shape of the highest version; it may lose parts
-     * @param onward sends it to the node that answers
+     * Sends the authorized part of a user's request, and amends the response as a listener would.
+     * @param request in the form of the highest version; unauthorized parts are removed from it
+     * @param onward sends the request to the node that handles it
      */
     public static <T extends ApiMessage> CompletableFuture<T> ask(
             Access user,
@@ -62,7 +63,7 @@ public final class Guard {
         };
     }
 
-    /** Whether all of it would be done. */
+    /** Whether the whole request is authorized. */
     public static boolean allows(Access user, MetadataImage image, ApiMessage request) {
         return user.isUnlimited() || judge(user, image, request) instanceof Ruling.Passed;
     }

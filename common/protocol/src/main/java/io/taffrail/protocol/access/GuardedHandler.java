@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
 
-/** Asks the rule of an API first, and the handler for what the rule leaves of the request. */
+/**
+ * Applies the API's authorization rule, and passes the authorized part of the request to the
+ * handler.
+ */
 final class GuardedHandler implements ApiHandler {
 
     private final ApiHandler handler;

@@ -22,8 +22,9 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * What every node tells of topics and coordinators. A topic that the sender may not know of is
- * missing in a list of all, and refused by name whether it exists or not.
+ * Authorizes requests for topic metadata and coordinators. A topic that the caller may not describe
+ * is omitted from a listing of all topics, and denied if requested by name, whether or not it
+ * exists.
  */
 final class MetadataRules {
 
@@ -37,7 +38,7 @@ final class MetadataRules {
 
     static Ruling metadata(Asked asked) {
         var request = asked.request(MetadataRequestData.class);
-        // In version 0 an empty list means all topics; later that is what null says.
+        // An empty list means all topics in version 0; later versions use null.
         boolean isOfAll =
                 request.topics() == null || asked.version() == 0 && request.topics().isEmpty();
         if (isOfAll) {
@@ -61,7 +62,7 @@ final class MetadataRules {
                 MetadataResponseData.class,
                 response -> {
                     if (!topics.isAnythingLeft()) {
-                        // What is left of a request of version 0 asks for all.
+                        // In version 0, the emptied request has returned all topics.
                         response.topics().clear();
                     }
                     topics.refused().forEach(topic -> response.topics().add(denied(topic)));
@@ -80,7 +81,8 @@ final class MetadataRules {
     static Ruling describeTopicPartitions(Asked asked) {
         var request = asked.request(DescribeTopicPartitionsRequestData.class);
         if (request.topics().isEmpty()) {
-            // Named one by one, so that the cursor of a page does not tell the name of another.
+            // Request the visible topics by name, so that a page's cursor cannot reveal a hidden
+            // topic.
             List<TopicRequest> visible =
                     asked.image().topics().stream()
                             .map(TopicImage::name)
@@ -150,7 +152,7 @@ final class MetadataRules {
         return switch (kind) {
             case GROUP -> asked.allows(DESCRIBE, ResourceKind.GROUP, key);
             case TRANSACTION -> asked.allows(DESCRIBE, ResourceKind.TRANSACTIONAL_ID, key);
-            // There are no others, which the handler says.
+            // The handler rejects unknown key types.
             default -> true;
         };
     }

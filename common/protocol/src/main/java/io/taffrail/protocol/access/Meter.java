@@ -6,12 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Where what clients use is counted against their quotas: at listeners. */
+/** Applies client quotas at listeners. */
 public final class Meter {
 
     private Meter() {}
 
-    /** The same handlers in the same order, each behind the quotas of its clients. */
+    /** Wraps each handler with quota enforcement, keeping their order. */
     public static List<ApiHandler> before(
             Collection<? extends ApiHandler> handlers, ClientQuotas quotas, Clock clock) {
         return handlers.stream()
@@ -19,7 +19,7 @@ public final class Meter {
                 .toList();
     }
 
-    /** For how long new connections of an address have to wait; 0 takes this one. */
+    /** Maps an address to the throttle time of a new connection; 0 accepts the connection. */
     public static ToLongFunction<String> ofConnections(ClientQuotas quotas, Clock clock) {
         return address -> quotas.countConnection(address, clock.nanoTime() / 1_000_000);
     }

@@ -16,8 +16,8 @@ import org.apache.kafka.common.protocol.Readable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a request takes, tells the client in the answer how long it has to wait, and reads
- * nothing of it for that time (KIP-219).
+ * Records a request's quota usage, returns the throttle time in the response, and mutes the
+ * connection for that time (KIP-219).
  */
 final class MeteredHandler implements ApiHandler {
 
@@ -67,7 +67,7 @@ final class MeteredHandler implements ApiHandler {
         return clock.nanoTime() / 1_000_000;
     }
 
-    /** What one request uses. Its response belongs to the connection's event loop. */
+    /** The usage of one request. Its response is handled on the connection's event loop. */
     private final class Use implements RequestQuota {
 
         private final Exchange exchange;
@@ -118,7 +118,7 @@ final class MeteredHandler implements ApiHandler {
                 exchange.respondNothing();
                 return;
             }
-            // The controller may have told one for what it has done.
+            // The controller may already have set a throttle time for its part of the work.
             int toldMs = (int) Math.max(waitMs, ThrottleTime.of(answer));
             ThrottleTime.set(answer, toldMs);
             exchange.pauseReading(toldMs);

@@ -32,7 +32,7 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Offsets of groups need a right to the group first, and then one to each topic. */
+/** Authorizes offset requests, which require a permission on the group and then on each topic. */
 final class OffsetRules {
 
     private static final short DENIED = Errors.TOPIC_AUTHORIZATION_FAILED.code();
@@ -216,7 +216,10 @@ final class OffsetRules {
                 .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code());
     }
 
-    /** Takes out what was not asked for by name and may not be seen; adds what was refused. */
+    /**
+     * Removes the topics that the caller may not describe, and adds errors for the denied topics
+     * that were requested by name.
+     */
     private static void complete(
             Asked asked,
             OffsetFetchResponseGroup group,

@@ -28,7 +28,7 @@ import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData.Alt
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Rules that Kafka does not have, by the nearest that it has. */
+/** Authorization rules that Kafka does not have, modelled on the closest Kafka equivalents. */
 final class OwnRules {
 
     private OwnRules() {}
@@ -61,7 +61,7 @@ final class OwnRules {
                         PartitionStandingResponse.error(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
     }
 
-    /** As Produce. */
+    /** The same permission as Produce. */
     static Ruling appendIf(Asked asked) {
         var request = asked.request(AppendIfRequest.class);
         // Without a node secret, only CLUSTER_ACTION identifies a gateway that registers a schema.
@@ -76,7 +76,7 @@ final class OwnRules {
                                 asked.lack(WRITE, ResourceKind.TOPIC, request.topic())));
     }
 
-    /** Of one topic, it tells what that topic's readers may know. */
+    /** A request for one topic requires only DESCRIBE on that topic. */
     static Ruling brokerCompaction(Asked asked) {
         String topic = asked.request(BrokerCompactionRequest.class).topic();
         boolean mayKnow =
@@ -86,7 +86,7 @@ final class OwnRules {
         return mayKnow ? Ruling.PASSED : new Ruling.Refused(null);
     }
 
-    /** As DescribeLogDirs to list, and as AlterReplicaLogDirs to change. */
+    /** Listing is authorized like DescribeLogDirs, and changes like AlterReplicaLogDirs. */
     static Ruling strayLogs(Asked asked) {
         Operation needed =
                 asked.request(StrayLogsRequest.class).isChange() ? Operation.ALTER : DESCRIBE;
@@ -96,7 +96,10 @@ final class OwnRules {
                         StrayLogsResponse.error(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), null));
     }
 
-    /** As Kafka's delegation tokens: each user has his own, and others need a right to him. */
+    /**
+     * As with Kafka's delegation tokens, users manage their own keys, and need CREATE_TOKENS on
+     * another user to manage that user's keys.
+     */
     static Ruling changeApiKey(Asked asked) {
         var request = asked.request(ChangeApiKeyRequest.class);
         ApiKey key =
@@ -123,7 +126,9 @@ final class OwnRules {
                                                 Principal.user(key.user()).toString())));
     }
 
-    /** As in Kafka, and no caller gains permissions through another user's password. */
+    /**
+     * As in Kafka, except that a caller cannot gain permissions by setting another user's password.
+     */
     static Ruling changePasswords(Asked asked) {
         if (!asked.access().allowsOnCluster(Operation.ALTER)) {
             return asked.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);

@@ -8,10 +8,10 @@ import org.apache.kafka.common.metrics.Quota;
 import org.apache.kafka.common.metrics.stats.Rate;
 import org.apache.kafka.common.metrics.stats.TokenBucket;
 
-/** What those who share a quota have used of it lately, measured as Kafka's brokers do. */
+/** The recent usage of the clients that share a quota, measured as in Kafka's brokers. */
 abstract sealed class QuotaUse {
 
-    /** Ten full seconds, and the present one. */
+    /** The window is ten full seconds plus the current one. */
     static final int FULL_SECONDS = 10;
 
     private long countedMs;
@@ -31,8 +31,8 @@ abstract sealed class QuotaUse {
     }
 
     /**
-     * @param limit in a second
-     * @return for how many milliseconds nothing more may be used
+     * @param limit per second
+     * @return the throttle time in milliseconds
      */
     final synchronized long count(double amount, double limit, long nowMs) {
         countedMs = nowMs;
@@ -40,7 +40,7 @@ abstract sealed class QuotaUse {
         return waitMs <= 0 ? 0 : Math.clamp(Math.round(waitMs), 0, Integer.MAX_VALUE);
     }
 
-    /** How much may be used now before a wait begins; negative during a wait. */
+    /** The amount that can be used before throttling starts; negative while throttled. */
     final synchronized double left(double limit, long nowMs) {
         return -record(0, limit, nowMs) * limit / 1_000;
     }
@@ -63,7 +63,7 @@ abstract sealed class QuotaUse {
         return new MetricConfig().samples(FULL_SECONDS + 1).timeWindow(1, TimeUnit.SECONDS);
     }
 
-    /** What is above the limit on average has to be waited off. */
+    /** Throttles until the average rate falls to the limit. */
     private static final class Average extends QuotaUse {
 
         private static final MetricConfig CONFIG = windows();
@@ -81,10 +81,12 @@ abstract sealed class QuotaUse {
         }
     }
 
-    /** Some may be used at once, and is waited for afterwards (KIP-599). */
+    /** A token bucket: allows a burst and throttles afterwards (KIP-599). */
     private static final class Tokens extends QuotaUse {
 
-        /** A bucket fills up from its time 0 on, and begins as a full one. */
+        /**
+         * A bucket starts to fill at time 0, so its time is shifted by this much to start it full.
+         */
         private static final long FULL_MS = TimeUnit.HOURS.toMillis(1);
 
         private final TokenBucket bucket = new TokenBucket();

@@ -40,8 +40,8 @@ import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * What is asked of the leaders of partitions. Fetch is not here: it has sessions, so that its
- * handler asks for each partition that it reads.
+ * Authorizes requests to partition leaders. Fetch is not included: it has sessions, so its handler
+ * authorizes each partition that it reads.
  */
 final class RecordRules {
 
@@ -65,7 +65,7 @@ final class RecordRules {
             return Ruling.PASSED;
         }
         if (request.acks() == 0) {
-            // Its sender reads no answer, but sees that the connection ends.
+            // With acks=0 the producer reads no response, but notices a closed connection.
             return new Ruling.Refused(null);
         }
         topics.takeOutOf(request.topicData());
@@ -81,7 +81,7 @@ final class RecordRules {
     }
 
     private static TopicProduceResponse denied(Asked asked, TopicProduceData topic) {
-        // Who knows the id alone is not told the name.
+        // Do not reveal the name to a caller that knows only the id.
         String known = topic.name().isEmpty() ? topic.topicId().toString() : topic.name();
         String why = asked.lack(WRITE, ResourceKind.TOPIC, known);
         List<PartitionProduceResponse> partitions =
@@ -154,7 +154,7 @@ final class RecordRules {
                                 .toList());
     }
 
-    /** Followers ask it too, with a right to the cluster; consumers need one to the topic. */
+    /** Followers need CLUSTER_ACTION on the cluster; consumers need DESCRIBE on the topic. */
     static Ruling offsetForLeaderEpoch(Asked asked) {
         var request = asked.request(OffsetForLeaderEpochRequestData.class);
         if (asked.access().allowsOnCluster(CLUSTER_ACTION)) {

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a request of which some may not be done. */
+/** The parts of a request, divided into allowed and denied. */
 record Split<T>(List<T> allowed, List<T> refused) {
 
-    /** Null when all are allowed, which is nearly always so and then costs nothing. */
+    /** Returns null if all parts are allowed, so that the common case allocates nothing. */
     static <T> @Nullable Split<T> of(Collection<T> parts, Predicate<? super T> isAllowed) {
         Split<T> split = null;
         int seen = 0;
@@ -39,7 +39,7 @@ record Split<T>(List<T> allowed, List<T> refused) {
         return !allowed.isEmpty();
     }
 
-    /** Leaves in the collection what is allowed; for those that no list can take the place of. */
+    /** Removes the denied parts in place, for collections that cannot be replaced with a list. */
     void takeOutOf(Collection<T> parts) {
         Set<T> gone = Collections.newSetFromMap(new IdentityHashMap<>());
         gone.addAll(refused);

@@ -7,8 +7,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The field in which answers tell a client how long it has to wait. Most of Kafka's answers have
- * it, and no common type does.
+ * Accesses the {@code throttleTimeMs} field, which most Kafka responses have but no common
+ * supertype declares.
  */
 final class ThrottleTime {
 
@@ -43,7 +43,7 @@ final class ThrottleTime {
 
     private ThrottleTime() {}
 
-    /** 0 where the answer has no such field. */
+    /** Returns 0 if the response has no such field. */
     static int of(ApiMessage answer) {
         Field field = FIELDS.get(answer.getClass());
         if (field == null) {
@@ -56,7 +56,7 @@ final class ThrottleTime {
         }
     }
 
-    /** Does nothing where the answer has no such field. */
+    /** Does nothing if the response has no such field. */
     static void set(ApiMessage answer, int ms) {
         Field field = FIELDS.get(answer.getClass());
         if (field == null) {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicRe
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Topics that are made, grow and go. */
+/** Authorizes CreateTopics, CreatePartitions and DeleteTopics. */
 final class TopicRules {
 
     private static final short DENIED = Errors.TOPIC_AUTHORIZATION_FAILED.code();
@@ -62,7 +62,7 @@ final class TopicRules {
                         completed);
     }
 
-    /** Who may create a topic need not be one who may read its settings. */
+    /** Permission to create a topic does not imply permission to read its configuration. */
     private static void hideSettings(Asked asked, CreatableTopicResult topic) {
         boolean isVisible = asked.allowsTopic(DESCRIBE_CONFIGS, topic.name());
         if (topic.errorCode() == Errors.NONE.code() && !isVisible) {
@@ -129,13 +129,15 @@ final class TopicRules {
                 });
     }
 
-    /** Who may know of a topic is told when there is none, as in Kafka. */
+    /** As in Kafka, a caller who may describe a topic learns that it does not exist. */
     private static boolean mayAskToDelete(Asked asked, String name) {
         return asked.allowsTopic(DELETE, name)
                 || asked.image().topic(name) == null && asked.allowsTopic(DESCRIBE, name);
     }
 
-    /** The name of a topic that was asked for by id is told to those who may know it. */
+    /**
+     * The name of a topic that was requested by id is returned only to callers who may describe it.
+     */
     private static DeletableTopicResult denied(Asked asked, DeleteTopicState topic) {
         String name = asked.nameOf(topic.name(), topic.topicId());
         boolean isKnown = topic.name() != null || name != null && asked.allowsTopic(DESCRIBE, name);

@@ -28,7 +28,10 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetComm
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Transactions need a right to their transactional id, and then one to each topic and group. */
+/**
+ * Authorizes transaction requests, which require a permission on the transactional id and then on
+ * each topic and group.
+ */
 final class TransactionRules {
 
     private static final Errors DENIED = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
@@ -41,7 +44,7 @@ final class TransactionRules {
         return asked.allows(WRITE, ResourceKind.TRANSACTIONAL_ID, transactionalId);
     }
 
-    /** Clients send the older versions. Where one topic is refused, nothing is added. */
+    /** Clients send the older versions. If any topic is denied, no partition is added. */
     static Ruling addPartitions(Asked asked) {
         if (asked.version() >= OF_NODES_FROM) {
             return asked.access().allowsOnCluster(CLUSTER_ACTION)
@@ -133,7 +136,7 @@ final class TransactionRules {
                                 .toList());
     }
 
-    /** Coordinators send it, and admins who end a transaction that has none (KIP-664). */
+    /** Sent by coordinators, and by administrators who abort a hanging transaction (KIP-664). */
     static Ruling writeMarkers(Asked asked) {
         boolean isAllowed =
                 asked.access().allowsOnCluster(CLUSTER_ACTION)
@@ -141,7 +144,7 @@ final class TransactionRules {
         return isAllowed ? Ruling.PASSED : asked.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
     }
 
-    /** Of each transaction, a user sees the topics that he may describe. */
+    /** Each transaction lists only the topics that the user may describe. */
     static Ruling describe(Asked asked) {
         var request = asked.request(DescribeTransactionsRequestData.class);
         Split<String> ids = Split.of(request.transactionalIds(), id -> mayDescribe(asked, id));

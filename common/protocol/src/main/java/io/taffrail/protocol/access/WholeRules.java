@@ -6,15 +6,15 @@ import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Rules that let a request pass or refuse all of it, by one right. */
+/** Rules that allow or deny a whole request based on one permission. */
 final class WholeRules {
 
-    /** For requests that come before a client is known, or that tell nothing worth a right. */
+    /** For requests that precede authentication or need no permission check here. */
     static final ApiRule FREE = asked -> Ruling.PASSED;
 
     private WholeRules() {}
 
-    /** Needs a right to the cluster itself. */
+    /** Requires a permission on the cluster. */
     static ApiRule cluster(Operation operation) {
         return asked ->
                 asked.access().allowsOnCluster(operation)
@@ -23,9 +23,9 @@ final class WholeRules {
     }
 
     /**
-     * The same for an API of our own, whose answer Kafka cannot make.
-     *
-     * @param refusal makes the answer from the error code
+     * Requires a permission on the cluster, for a Taffrail API whose error response Kafka's library
+     * cannot build.
+     * @param refusal builds the response from the error code
      */
     static ApiRule cluster(Operation operation, Function<Short, ApiMessage> refusal) {
         return asked ->
@@ -35,7 +35,10 @@ final class WholeRules {
                                 refusal.apply(Errors.CLUSTER_AUTHORIZATION_FAILED.code()));
     }
 
-    /** The same for an API of our own whose answer has no error: the connection is closed. */
+    /**
+     * Requires a permission on the cluster, for a Taffrail API whose response has no error field. A
+     * denial closes the connection.
+     */
     static ApiRule clusterOrClose(Operation operation) {
         return asked ->
                 asked.access().allowsOnCluster(operation)
@@ -43,7 +46,7 @@ final class WholeRules {
                         : new Ruling.Refused(null);
     }
 
-    /** Needs a right to the group that the request names. */
+    /** Requires a permission on the group that the request names. */
     static <T extends ApiMessage> ApiRule group(
             Operation operation, Class<T> type, Function<T, String> groupId) {
         return asked ->

@@ -1,7 +1,8 @@
 /**
- * What each API asks of the rights of its sender: one rule for each, which knows nothing but the
- * request, the sender's rights and the metadata. {@link io.taffrail.protocol.access.Guard} asks
- * them at every listener, and for what a gateway asks for its users. No thread owns anything here.
+ * Authorization, with one rule per API. A rule depends only on the request, the caller's
+ * permissions and the metadata. {@link io.taffrail.protocol.access.Guard} applies the rules at
+ * every listener, and to the requests that a gateway sends for its users. Any thread may use this
+ * package.
  */
 @NullMarked
 package io.taffrail.protocol.access;

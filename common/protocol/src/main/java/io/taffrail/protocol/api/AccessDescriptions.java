@@ -28,7 +28,7 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** What every node can tell of users, ACLs and quotas, from the metadata alone. Pure. */
+/** Describes users, ACLs and quotas. Needs only the metadata, so any node can do it. Pure. */
 public final class AccessDescriptions {
 
     private AccessDescriptions() {}
@@ -49,7 +49,7 @@ public final class AccessDescriptions {
                                 access.acls().stream().filter(filter::selects).toList()));
     }
 
-    /** Which mechanisms a user has, and never what a password could be guessed from. */
+    /** Lists each user's mechanisms, but nothing from which a password could be guessed. */
     public static DescribeUserScramCredentialsResponseData users(
             DescribeUserScramCredentialsRequestData request, AccessImage access) {
         var response = new DescribeUserScramCredentialsResponseData();
@@ -139,9 +139,8 @@ public final class AccessDescriptions {
     }
 
     /**
-     * Selects entities by their parts.
-     *
-     * @param isStrict whether an entity may have no other parts than those that are named
+     * Selects quota entities by their components.
+     * @param isStrict whether to exclude entities that have additional components
      */
     private record QuotaFilter(Map<String, Part> parts, boolean isStrict) {
 
@@ -150,7 +149,7 @@ public final class AccessDescriptions {
         private static final byte SPECIFIED = 2;
 
         /**
-         * @param name null for any
+         * @param name null matches any name
          */
         private record Part(@Nullable String name) {}
 

@@ -18,12 +18,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * What has to do with ACLs, 1–3 each. Without an authorizer there are none, and clients rely on
- * being told so: MirrorMaker goes on without ACLs then.
+ * DescribeAcls, CreateAcls and DeleteAcls, versions 1–3. Without an authorizer they fail with
+ * SECURITY_DISABLED, which clients rely on: MirrorMaker then continues without ACLs.
  */
 public final class AclHandler implements ApiHandler {
 
-    /** What Kafka's clients take for "there is none". */
+    /** Kafka clients interpret this error as "no authorizer is configured". */
     private static final SecurityDisabledException NO_AUTHORIZER =
             new SecurityDisabledException(
                     "no authorizer is configured, so there are no ACLs and all operations are allowed");
@@ -45,9 +45,8 @@ public final class AclHandler implements ApiHandler {
     }
 
     /**
-     * One for each API. The controller changes ACLs; every node knows them.
-     *
-     * @param rules those that hold on this node
+     * One handler per API. Changes go to the controller; any node can describe ACLs.
+     * @param rules this node's current access rules
      */
     public static List<ApiHandler> all(ControllerLink link, Supplier<AccessRules> rules) {
         return Stream.of(
@@ -58,7 +57,7 @@ public final class AclHandler implements ApiHandler {
                 .toList();
     }
 
-    /** The answer to such a request where there is no authorizer. */
+    /** The response to an ACL request if there is no authorizer. */
     public static ApiMessage disabled(short version, ApiMessage request) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         return Objects.requireNonNull(

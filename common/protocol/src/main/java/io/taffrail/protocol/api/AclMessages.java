@@ -19,8 +19,8 @@ import org.apache.kafka.common.message.DescribeAclsResponseData.DescribeAclsReso
 import org.jspecify.annotations.Nullable;
 
 /**
- * ACLs as Kafka's messages have them. Their numbers are those of the kernel, beside 1 for "any" in
- * filters, 2 for denials and 3 for what is allowed.
+ * Converts ACLs to and from Kafka's messages. The codes are the same as in the kernel, plus 1 for
+ * "any" in filters, 2 for deny and 3 for allow.
  */
 public final class AclMessages {
 
@@ -33,7 +33,7 @@ public final class AclMessages {
     private AclMessages() {}
 
     /**
-     * @throws IllegalArgumentException naming what no ACL can have
+     * @throws IllegalArgumentException naming the invalid field
      */
     public static Acl acl(AclCreation creation) {
         return acl(
@@ -124,7 +124,7 @@ public final class AclMessages {
                 .setPermissionType(permission(acl));
     }
 
-    /** The ACLs by what they are about. */
+    /** Groups the ACLs by resource pattern. */
     static List<DescribeAclsResource> resources(List<Acl> acls) {
         Map<ResourcePattern, DescribeAclsResource> resources = new LinkedHashMap<>();
         for (Acl acl : acls) {
@@ -156,7 +156,7 @@ public final class AclMessages {
     }
 
     /**
-     * @throws IllegalArgumentException naming what selects nothing
+     * @throws IllegalArgumentException naming the invalid field of the filter
      */
     public static AclFilter filter(DescribeAclsRequestData request) {
         return filter(
@@ -170,7 +170,7 @@ public final class AclMessages {
     }
 
     /**
-     * @throws IllegalArgumentException naming what selects nothing
+     * @throws IllegalArgumentException naming the invalid field of the filter
      */
     public static AclFilter filter(DeleteAclsFilter filter) {
         return filter(

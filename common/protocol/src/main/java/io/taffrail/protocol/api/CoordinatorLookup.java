@@ -1,7 +1,7 @@
 package io.taffrail.protocol.api;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -9,7 +9,7 @@ import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import org.jspecify.annotations.Nullable;
 
-/** Who coordinates something, as far as an image of the cluster tells. */
+/** The coordinator of a key according to a metadata image, or the reason why there is none. */
 sealed interface CoordinatorLookup {
 
     record Found(int nodeId, Endpoint at) implements CoordinatorLookup {}
@@ -18,8 +18,8 @@ sealed interface CoordinatorLookup {
 
     /**
      * @param kind one of {@link CoordinatorShards#GROUP}, {@link CoordinatorShards#TRANSACTION} and
-     *     {@link CoordinatorShards#SHARE}
-     * @param key a group's id, a transactional id, or a share partition's name
+     * {@link CoordinatorShards#SHARE}
+     * @param key a group id, a transactional id, or a share partition's name
      * @param listener the listener whose addresses the client can use
      */
     static CoordinatorLookup of(MetadataImage image, byte kind, String key, String listener) {
@@ -32,7 +32,7 @@ sealed interface CoordinatorLookup {
             default ->
                     new NotFound(
                             new Rejected(
-                                    Rejection.INVALID_REQUEST,
+                                    ErrorCode.INVALID_REQUEST,
                                     "unknown coordinator type %d: use 0 (group), 1 (transaction) or 2 (share)"
                                             .formatted(kind)));
         };
@@ -42,7 +42,7 @@ sealed interface CoordinatorLookup {
         if (groupId.isEmpty()) {
             return new NotFound(
                     new Rejected(
-                            Rejection.INVALID_GROUP_ID, "the group id is empty: set group.id"));
+                            ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id"));
         }
         return ofShard(
                 image,
@@ -70,7 +70,7 @@ sealed interface CoordinatorLookup {
         if (transactionalId.isEmpty()) {
             return new NotFound(
                     new Rejected(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "the transactional id is empty: set transactional.id on the producer"));
         }
         return ofShard(
@@ -83,7 +83,7 @@ sealed interface CoordinatorLookup {
     }
 
     /**
-     * @param whyNone where there is no such topic
+     * @param whyNone the error message if the coordinator topic does not exist
      */
     private static CoordinatorLookup ofShard(
             MetadataImage image,
@@ -103,12 +103,12 @@ sealed interface CoordinatorLookup {
                 : new Found(shown.node().id(), shown.endpoint());
     }
 
-    /** For good: a client that is told to try later never stops trying. */
+    /** A permanent error, because a client would retry a retriable one forever. */
     private static CoordinatorLookup unsupported(String why) {
-        return new NotFound(new Rejected(Rejection.UNSUPPORTED_VERSION, why));
+        return new NotFound(new Rejected(ErrorCode.UNSUPPORTED_VERSION, why));
     }
 
     private static CoordinatorLookup unavailable(String why) {
-        return new NotFound(new Rejected(Rejection.COORDINATOR_NOT_AVAILABLE, why));
+        return new NotFound(new Rejected(ErrorCode.COORDINATOR_NOT_AVAILABLE, why));
     }
 }

@@ -7,12 +7,12 @@ import io.taffrail.kernel.metadata.TopicImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which shard a group or a transactional id belongs to. As Kafka computes it, so that its tools,
- * and data that comes from a Kafka cluster, find either where they look for it.
+ * Maps a group or a transactional id to its coordinator partition. The hash is the same as Kafka's,
+ * so that Kafka's tools and data migrated from a Kafka cluster use the same partition.
  */
 public final class CoordinatorShards {
 
-    /** What FindCoordinator is asked for (KIP-98, KIP-932). */
+    /** The key types of FindCoordinator (KIP-98, KIP-932). */
     public static final byte GROUP = 0;
 
     public static final byte TRANSACTION = 1;
@@ -21,22 +21,24 @@ public final class CoordinatorShards {
     private CoordinatorShards() {}
 
     /**
-     * @param key a group's id or a transactional id
-     * @param partitions how many the topic has that keeps its state
-     * @return the number of the partition that does
+     * @param key a group id or a transactional id
+     * @param partitions the partition count of the topic that stores its state
+     * @return the number of the partition that stores it
      */
     public static int shardOf(String key, int partitions) {
         int hash = key.hashCode();
-        // The one number whose absolute value is negative.
+        // The absolute value of MIN_VALUE is negative.
         return hash == Integer.MIN_VALUE ? 0 : Math.abs(hash) % partitions;
     }
 
-    /** The partition that keeps the group's state, or null before the topic is there. */
+    /** The partition that stores the group's state, or null if the topic does not exist yet. */
     public static @Nullable PartitionImage shardOf(String groupId, MetadataImage image) {
         return shardOf(CoordinatedTopics.CONSUMER_OFFSETS, groupId, image);
     }
 
-    /** The partition that keeps the transaction's state, or null before the topic is there. */
+    /**
+     * The partition that stores the transaction's state, or null if the topic does not exist yet.
+     */
     public static @Nullable PartitionImage shardOfTransaction(
             String transactionalId, MetadataImage image) {
         return shardOf(CoordinatedTopics.TRANSACTION_STATE, transactionalId, image);

@@ -79,7 +79,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
             case TOPIC -> describeTopic(request, resource, image, result);
             case BROKER -> describeBroker(request, resource, image, result);
             case GROUP -> describeGroup(request, resource, image, result);
-            // Clients cannot send their metrics here, so no subscription has settings.
+            // Client telemetry is not supported, so no subscription has a configuration.
             case CLIENT_METRICS -> result;
             case BROKER_LOGGER, UNKNOWN ->
                     refuse(
@@ -112,7 +112,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
         return result;
     }
 
-    /** A group that does not exist has settings as well: it can be given them beforehand. */
+    /** A group that does not exist also has a configuration, which can be set in advance. */
     private DescribeConfigsResult describeGroup(
             DescribeConfigsRequestData request,
             DescribeConfigsResource resource,
@@ -220,7 +220,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
         return entry;
     }
 
-    /** The numbers of KIP-226. */
+    /** The config source codes of KIP-226. */
     private static byte wireSource(ConfigSource source) {
         return switch (source) {
             case TOPIC_OVERRIDE -> 1;
@@ -232,7 +232,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
         };
     }
 
-    /** The numbers of KIP-569. */
+    /** The config type codes of KIP-569. */
     private static byte wireType(ConfigType type) {
         return switch (type) {
             case BOOLEAN -> 1;

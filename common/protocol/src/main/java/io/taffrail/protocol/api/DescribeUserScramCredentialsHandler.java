@@ -8,7 +8,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** DescribeUserScramCredentials 0 (KIP-554): who has a password, and for which mechanisms. */
+/**
+ * DescribeUserScramCredentials 0 (KIP-554): the users that have a password, and their mechanisms.
+ */
 public final class DescribeUserScramCredentialsHandler implements ApiHandler {
 
     private final Supplier<MetadataImage> images;

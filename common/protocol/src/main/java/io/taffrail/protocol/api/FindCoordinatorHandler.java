@@ -1,7 +1,7 @@
 package io.taffrail.protocol.api;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -22,9 +22,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * FindCoordinator 0–6 (KIP-699 several keys at a time, KIP-890 and KIP-932 kinds). Any node answers
- * from what it knows of the cluster; the first node that is asked creates the topic that
- * coordinators keep their state in.
+ * FindCoordinator 0–6 (KIP-699 batched keys, KIP-890 and KIP-932 key types). Any node responds from
+ * its metadata image. The first request creates the topic in which the coordinators store their
+ * state.
  */
 public final class FindCoordinatorHandler implements ApiHandler {
 
@@ -67,7 +67,7 @@ public final class FindCoordinatorHandler implements ApiHandler {
         }
     }
 
-    /** Where coordinators of that kind keep their state; null when there are none here. */
+    /** The state topic of that type of coordinator; null if the type is not available. */
     private @Nullable String topicOf(byte kind) {
         short level = images.get().featureLevel(RulesLevels.FEATURE);
         return switch (kind) {
@@ -78,7 +78,9 @@ public final class FindCoordinatorHandler implements ApiHandler {
         };
     }
 
-    /** Once for all who ask meanwhile; a new cluster's clients all come at the same time. */
+    /**
+     * Concurrent requests share one creation, because all clients of a new cluster arrive at once.
+     */
     private CompletableFuture<Void> createTopic(String topic) {
         var mine = new CompletableFuture<Void>();
         CompletableFuture<Void> others = creating.putIfAbsent(topic, mine);
@@ -133,18 +135,17 @@ public final class FindCoordinatorHandler implements ApiHandler {
         };
     }
 
-    /** As Kafka has it, for clients that print what they are told. */
+    /** The same message as Kafka's, for clients that print it. */
     private static String successOf(short version) {
         return version >= MESSAGES_FROM && version < SEVERAL_FROM ? Errors.NONE.message() : "";
     }
 
     /**
-     * librdkafka asks for the coordinator of transactions until it is told that it may not,
-     * whatever else it is told. It asks in the versions before the flexible ones, and shows the
-     * reason.
+     * librdkafka retries the lookup of a transaction coordinator on every error except an
+     * authorization failure. It uses the non-flexible versions, and shows the error message.
      */
     private static short codeOf(short version, byte kind, Rejected why) {
-        boolean isForGood = why.reason() == Rejection.UNSUPPORTED_VERSION;
+        boolean isForGood = why.reason() == ErrorCode.UNSUPPORTED_VERSION;
         return isForGood && kind == CoordinatorShards.TRANSACTION && version < FLEXIBLE_FROM
                 ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()
                 : ErrorTable.code(why.reason());

@@ -13,12 +13,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Hands what only the controller decides on to it, in the version in which the client spoke. */
+/** Forwards requests that only the controller can decide, in the version that the client used. */
 public final class ForwardingHandler implements ApiHandler {
 
     private static final long TIMEOUT_MS = 30_000;
 
-    /** A change is answered without it when the controller is gone just then. */
+    /**
+     * The maximum wait for a change to reach this node's metadata. If the controller fails just
+     * then, the response is sent anyway.
+     */
     private static final long KNOWN_MS_MAX = 1_000;
 
     private static final Set<ApiKeys> THAT_CHANGE_NOTHING =
@@ -32,7 +35,7 @@ public final class ForwardingHandler implements ApiHandler {
         this.link = link;
     }
 
-    /** One for each API that is decided by the controller. */
+    /** One handler for each API that the controller decides. */
     public static List<ApiHandler> all(ControllerLink link) {
         return List.of(
                 new ForwardingHandler(ApiRange.of(ApiKeys.CREATE_TOPICS, 2, 7), link),
@@ -81,7 +84,9 @@ public final class ForwardingHandler implements ApiHandler {
                 });
     }
 
-    /** A client may use what it has changed in its next request to this node. */
+    /**
+     * Responds once this node has the change, because the client's next request may depend on it.
+     */
     private void whenKnownHere(Runnable answer) {
         if (THAT_CHANGE_NOTHING.contains(ApiKeys.forId(range.key()))) {
             answer.run();

@@ -3,7 +3,7 @@ package io.taffrail.protocol.api;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
-/** Topic ids as the wire writes them: the same 128 bits under another class. */
+/** Converts topic ids between Java's and Kafka's UUID classes, which hold the same 128 bits. */
 public final class Ids {
 
     private Ids() {}

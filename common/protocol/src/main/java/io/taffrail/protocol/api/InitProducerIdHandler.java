@@ -9,8 +9,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * InitProducerId 0–5 (KIP-98, KIP-360) for idempotent producers. Any node answers these; a
- * transactional id belongs to a coordinator, and is refused where none is.
+ * InitProducerId 0–5 (KIP-98, KIP-360) for idempotent producers, which any node can serve. A
+ * request with a transactional id belongs to a coordinator and is rejected here.
  */
 public final class InitProducerIdHandler implements ApiHandler {
 
@@ -44,7 +44,7 @@ public final class InitProducerIdHandler implements ApiHandler {
                                         : error(Errors.COORDINATOR_LOAD_IN_PROGRESS)));
     }
 
-    /** The errors here are retriable ones: the producer asks again. */
+    /** Only retriable errors are returned, so the producer retries. */
     private static InitProducerIdResponseData error(Errors error) {
         return new InitProducerIdResponseData()
                 .setErrorCode(error.code())

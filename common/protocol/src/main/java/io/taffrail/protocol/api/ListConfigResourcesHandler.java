@@ -17,8 +17,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ListConfigResources 0–1 (KIP-714, KIP-1142): what has settings. Version 0 lists subscriptions to
- * clients' metrics alone, of which there are none here.
+ * ListConfigResources 0–1 (KIP-714, KIP-1142): the resources that have a configuration. Version 0
+ * lists only client metrics subscriptions, of which there are none.
  */
 public final class ListConfigResourcesHandler implements ApiHandler {
 

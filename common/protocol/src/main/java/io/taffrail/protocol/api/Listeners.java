@@ -10,21 +10,19 @@ import org.jspecify.annotations.Nullable;
 /** The nodes that a Kafka client can connect to. */
 public final class Listeners {
 
-    /** The listener that speaks the Kafka wire. */
+    /** The name of the listener for the Kafka protocol. */
     public static final String KAFKA = Endpoint.KAFKA;
 
     private Listeners() {}
 
-    /** A node and where it speaks the Kafka wire. */
+    /** A node and its Kafka protocol endpoint. */
     public record Reachable(NodeImage node, Endpoint endpoint) {}
 
     /**
-     * Every live broker, and those gateways that have a Kafka listener of their own: where one
-     * process is both, clients need to see it once. A node without a listener of that name is left
-     * out, as Kafka does it (KIP-103).
-     *
-     * @param listener the listener that the client came in by: the addresses of another one may
-     *     mean nothing where it stands
+     * All live brokers, and the gateways that have their own Kafka listener. A process that is both
+     * is listed once. As in Kafka, a node without a listener of that name is omitted (KIP-103).
+     * @param listener the listener that the client connected to; the addresses of another listener
+     * may be unreachable from the client
      */
     public static List<Reachable> reachable(MetadataImage image, String listener) {
         var found = new ArrayList<Reachable>();
@@ -45,8 +43,8 @@ public final class Listeners {
     }
 
     /**
-     * The node as clients see it: of several in one process they know one, and look for any other
-     * in vain. Null when they cannot reach it.
+     * The node as it is advertised to clients, or null if they cannot reach it. Of several nodes in
+     * one process, clients know only one, and could not find the others.
      */
     public static @Nullable Reachable shown(MetadataImage image, NodeImage node, String listener) {
         Endpoint endpoint = endpoint(node, listener);
@@ -58,18 +56,18 @@ public final class Listeners {
         return null;
     }
 
-    /** Where nodes reach each other, whatever other listeners there are. */
+    /** The endpoint for traffic between nodes, regardless of any other listeners. */
     public static @Nullable Endpoint kafkaEndpoint(NodeImage node) {
         return endpoint(node, KAFKA);
     }
 
-    /** Where that listener of the node is, or null when it has none of that name. */
+    /** The endpoint of the node's listener with that name, or null if it has none. */
     public static @Nullable Endpoint endpoint(NodeImage node, String listener) {
         Endpoint endpoint = node.endpoint(listener);
         return endpoint != null && endpoint.listener().equals(listener) ? endpoint : null;
     }
 
-    /** Clients send what is for the controller to any broker, which forwards it. */
+    /** Any broker can be reported as the controller, because it forwards controller requests. */
     public static int controllerId(List<Reachable> reachable) {
         return reachable.isEmpty() ? -1 : reachable.getFirst().node().id();
     }

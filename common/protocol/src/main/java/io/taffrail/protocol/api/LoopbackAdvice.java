@@ -10,9 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The classic failure of newcomers: a client on another machine, or in another container, connects
- * by a name that works, and is told to go on at localhost, which is itself. It then reports only
- * that nothing answers there, so the node that told it says so, once for each listener. Any thread.
+ * Logs advice about a common setup mistake. A client on another machine or in another container
+ * bootstraps successfully, but is then given a localhost address, which points to itself. The
+ * client reports only a failed connection, so the node logs the cause, once per listener.
+ * Thread-safe.
  */
 final class LoopbackAdvice {
 
@@ -21,7 +22,7 @@ final class LoopbackAdvice {
     private final Set<String> said = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param told the addresses that a client at {@code peer} is given, all of one listener
+     * @param told the addresses advertised to the client at {@code peer}, all of one listener
      */
     void onTold(InetAddress peer, List<Listeners.Reachable> told) {
         for (Listeners.Reachable each : told) {
@@ -32,7 +33,7 @@ final class LoopbackAdvice {
         }
     }
 
-    /** What to say, or null when the client can follow. */
+    /** The message to log, or null if the client can use the address. */
     static @Nullable String advice(InetAddress peer, Endpoint told) {
         String host = told.host();
         boolean leadsBack =

@@ -40,7 +40,7 @@ public final class MetadataHandler implements ApiHandler {
     private final LoopbackAdvice advice = new LoopbackAdvice();
 
     /**
-     * @param configs the settings that hold on this node
+     * @param configs this node's effective configuration
      */
     public MetadataHandler(
             Supplier<MetadataImage> images,
@@ -72,7 +72,7 @@ public final class MetadataHandler implements ApiHandler {
         }
     }
 
-    /** Who asks for a topic that is not there creates it, and needs a right to that. */
+    /** The missing topics that the caller may not create. Automatic creation requires CREATE. */
     private static Set<String> barred(Set<String> missing, Access access) {
         Set<String> barred = new LinkedHashSet<>();
         for (String topic : missing) {
@@ -88,7 +88,7 @@ public final class MetadataHandler implements ApiHandler {
 
     private Set<String> creatable(short version, MetadataRequestData request, MetadataImage image) {
         Set<String> names = new LinkedHashSet<>();
-        // Before version 4 a client could not say no.
+        // Before version 4 a client cannot disable automatic creation.
         boolean mayCreate = version < 4 || request.allowAutoTopicCreation();
         if (mayCreate && request.topics() != null) {
             for (MetadataRequestTopic topic : request.topics()) {
@@ -126,7 +126,7 @@ public final class MetadataHandler implements ApiHandler {
                                     .setPort(node.endpoint().port())
                                     .setRack(node.node().rack()));
         }
-        // In version 0 an empty list means all topics; later that is what null says.
+        // An empty list means all topics in version 0; later versions use null.
         boolean all = request.topics() == null || (version == 0 && request.topics().isEmpty());
         if (all) {
             for (TopicImage topic : image.topics()) {
@@ -144,7 +144,7 @@ public final class MetadataHandler implements ApiHandler {
         return response;
     }
 
-    /** Only versions with the question have a place for the answer. */
+    /** Only the versions that can request the operations have a response field for them. */
     private static void tellOperations(
             MetadataRequestData request, MetadataResponseData response, Access access) {
         if (request.includeClusterAuthorizedOperations()) {

@@ -7,9 +7,9 @@ import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * ListGroups 0–5 of a node that coordinates none. Who lists the groups of a cluster asks every node
- * and fails when one does not answer. Where a coordinator shares the listener, its handler goes
- * before this one.
+ * ListGroups 0–5 on a node without a group coordinator. A client that lists a cluster's groups
+ * queries every node, and fails if any does not respond. If a coordinator shares the listener, its
+ * handler takes precedence.
  */
 public final class NoGroupsHandler implements ApiHandler {
 

@@ -8,8 +8,8 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * DescribeLogDirs 1–5 of a node that keeps no logs. Kafka's admin client takes an answer without
- * any directory for a missing permission, so one is named that has nothing in it.
+ * DescribeLogDirs 1–5 on a node that stores no logs. Kafka's admin client treats a response without
+ * directories as an authorization failure, so the response lists one empty directory.
  */
 public final class NoLogDirsHandler implements ApiHandler {
 

@@ -7,9 +7,9 @@ import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * ListTransactions 0–2 of a node that coordinates none. Who lists the transactions of a cluster
- * asks every broker and fails when one does not answer. Where a coordinator shares the listener,
- * its handler goes before this one.
+ * ListTransactions 0–2 on a node without a transaction coordinator. A client that lists a cluster's
+ * transactions queries every broker, and fails if any does not respond. If a coordinator shares the
+ * listener, its handler takes precedence.
  */
 public final class NoTransactionsHandler implements ApiHandler {
 

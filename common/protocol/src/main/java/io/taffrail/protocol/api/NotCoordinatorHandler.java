@@ -12,11 +12,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Everything that members of groups and transactional producers ask, on a node that coordinates
- * none: NOT_COORDINATOR, upon which a client looks for the coordinator. The versions are a
- * coordinator's, and not left out, because some clients ask one node for its versions and take them
- * for every node's (kafkajs does). Where a coordinator shares the listener, its handlers go before
- * these.
+ * Returns NOT_COORDINATOR for group and transaction requests on a node without coordinators, so
+ * that the client looks up the coordinator. The node advertises a coordinator's API versions,
+ * because some clients, such as kafkajs, assume that all nodes support the versions of the first.
+ * If a coordinator shares the listener, its handlers take precedence.
  */
 public final class NotCoordinatorHandler implements ApiHandler {
 
@@ -28,7 +27,7 @@ public final class NotCoordinatorHandler implements ApiHandler {
         this.range = ApiRange.of(api, min, max);
     }
 
-    /** One for each API that only coordinators answer. */
+    /** One handler for each coordinator API. */
     public static List<ApiHandler> all() {
         return Stream.of(
                         new NotCoordinatorHandler(ApiKeys.OFFSET_COMMIT, 2, 10),
@@ -66,7 +65,7 @@ public final class NotCoordinatorHandler implements ApiHandler {
         exchange.respond(refusal(api, exchange.version(), exchange.request(ApiMessage.class)));
     }
 
-    /** In the place that the API has for it, as Kafka's own requests know. */
+    /** Kafka's request classes put the error in the right fields for each API. */
     static ApiMessage refusal(ApiKeys api, short version, ApiMessage request) {
         return Objects.requireNonNull(
                 Refusal.of(api, version, request, Errors.NOT_COORDINATOR), "a response");

@@ -12,10 +12,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that leaders of partitions are asked, on a node that keeps none:
- * NOT_LEADER_OR_FOLLOWER, after which a client asks for the leader again. The versions are a
- * broker's, for the same reason as with {@link NotCoordinatorHandler}: a client that takes the
- * versions of the first node that it meets for every node's could otherwise not begin at this one.
+ * Returns NOT_LEADER_OR_FOLLOWER for partition requests on a node that stores no partitions, so
+ * that the client looks up the leader again. The node advertises a broker's API versions for the
+ * same reason as {@link NotCoordinatorHandler}: otherwise a client that assumes the first node's
+ * versions for all nodes could not bootstrap from it.
  */
 public final class NotLeaderHandler implements ApiHandler {
 
@@ -27,7 +27,7 @@ public final class NotLeaderHandler implements ApiHandler {
         this.range = ApiRange.of(api, min, max);
     }
 
-    /** One for each API that only leaders answer. */
+    /** One handler for each partition leader API. */
     public static List<ApiHandler> all() {
         return Stream.of(
                         new NotLeaderHandler(ApiKeys.PRODUCE, 3, 13),
@@ -51,7 +51,7 @@ public final class NotLeaderHandler implements ApiHandler {
     public void handle(Exchange exchange) {
         ApiMessage refusal = refusal(api, exchange.version(), exchange.request(ApiMessage.class));
         if (refusal == null) {
-            // With acks=0 no client reads an answer, but each sees that the connection ends.
+            // With acks=0 the client reads no response, but notices a closed connection.
             exchange.refuse(
                     "records with acks=0 were sent to a node that is not the leader of any partition");
         } else {
@@ -59,7 +59,7 @@ public final class NotLeaderHandler implements ApiHandler {
         }
     }
 
-    /** In the place that the API has for it; null where it wants no answer. */
+    /** The API's error response; null if the request expects no response. */
     static @Nullable ApiMessage refusal(ApiKeys api, short version, ApiMessage request) {
         return Refusal.of(api, version, request, Errors.NOT_LEADER_OR_FOLLOWER);
     }

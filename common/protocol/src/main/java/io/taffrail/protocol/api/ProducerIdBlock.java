@@ -9,9 +9,9 @@ import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Producer ids for this node's clients, from blocks that the controller hands out, so that an id is
- * given once in the whole cluster. What is left of a block when the node stops is lost, and that is
- * harmless: there are 2^63.
+ * Allocates producer ids for this node's clients from blocks that the controller assigns, so that
+ * ids are unique in the cluster. The rest of a block is lost when the node stops, which is harmless
+ * with 2^63 ids.
  */
 public final class ProducerIdBlock {
 
@@ -29,7 +29,7 @@ public final class ProducerIdBlock {
         this.link = link;
     }
 
-    /** Completes with a new id; fails when the controller gives none. */
+    /** Completes with a new id, or fails if the controller does not provide a block. */
     synchronized CompletableFuture<Long> next() {
         if (nextId < endId) {
             return CompletableFuture.completedFuture(nextId++);

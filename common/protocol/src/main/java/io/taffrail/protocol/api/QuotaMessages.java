@@ -10,7 +10,8 @@ import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom quotas are for, as Kafka's messages have it: types with names, where null is the default.
+ * Converts quota entities to and from Kafka's messages, which list types and names, with a null
+ * name for the default.
  */
 public final class QuotaMessages {
 
@@ -20,7 +21,7 @@ public final class QuotaMessages {
 
     private QuotaMessages() {}
 
-    /** The entity's names by their types. */
+    /** The entity's names by entity type. */
     static Map<String, String> parts(QuotaEntity entity) {
         Map<String, String> parts = new TreeMap<>();
         put(parts, USER, entity.user());
@@ -36,7 +37,7 @@ public final class QuotaMessages {
     }
 
     /**
-     * @throws IllegalArgumentException for a type that there is not
+     * @throws IllegalArgumentException for an unknown entity type
      */
     static String knownType(String type) {
         if (!type.equals(USER) && !type.equals(CLIENT_ID) && !type.equals(IP)) {
@@ -63,7 +64,7 @@ public final class QuotaMessages {
     }
 
     /**
-     * @throws IllegalArgumentException when a part is unknown, or there twice
+     * @throws IllegalArgumentException if an entity type is unknown or repeated
      */
     public static QuotaEntity altered(List<AlterClientQuotasRequestData.EntityData> parts) {
         Map<String, String> names = new TreeMap<>();
@@ -88,7 +89,7 @@ public final class QuotaMessages {
                 .toList();
     }
 
-    /** The same parts, as an answer repeats them. */
+    /** Copies the entity of a request into the response. */
     public static List<AlterClientQuotasResponseData.EntityData> repeated(
             List<AlterClientQuotasRequestData.EntityData> parts) {
         return parts.stream()

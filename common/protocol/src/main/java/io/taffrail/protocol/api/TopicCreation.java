@@ -12,8 +12,8 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 
 /**
- * Creates topics that a client asked for by using them. The answer waits for the topics to be
- * there, so that the client's first attempt already finds them.
+ * Creates topics automatically on first use. The response waits until the topics exist, so that the
+ * client's first attempt finds them.
  */
 public final class TopicCreation {
 
@@ -28,13 +28,13 @@ public final class TopicCreation {
         this.link = link;
     }
 
-    /** Completes when all are there with leaders, or cannot be, or time is up. */
+    /** Completes when all topics exist and have leaders, when creation fails, or on timeout. */
     public CompletableFuture<Void> create(Collection<String> names) {
         return create(names, OF_THE_NODE);
     }
 
     /**
-     * @param requester who asked for them
+     * @param requester the client that requested the topics
      */
     CompletableFuture<Void> create(Collection<String> names, Requester requester) {
         var request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);

@@ -1,7 +1,7 @@
 package io.taffrail.protocol.api;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -26,12 +26,16 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * Asks the coordinator of a transaction whether a partition is a part of it, before the first
- * record goes there (KIP-890). What a partition takes without that, no marker would end.
+ * Verifies with the transaction coordinator that a partition is part of a transaction before the
+ * first record is appended (KIP-890). Without this check, a partition could accept records that no
+ * marker would ever end.
  */
 public final class TransactionPartitions {
 
-    /** Answers come in their order, and one may wait for the end of its last transaction. */
+    /**
+     * A connection returns responses in order, and one may wait for the previous transaction to
+     * end.
+     */
     private static final int LANES = 4;
 
     private static final int START_TAG = 10_000;
@@ -43,7 +47,7 @@ public final class TransactionPartitions {
     private final int firstLane;
 
     /**
-     * @param firstLane the first of four lanes of the client that nothing else uses
+     * @param firstLane the first of four client lanes that are reserved for this class
      */
     public TransactionPartitions(NodeClient client, Supplier<MetadataImage> image, int firstLane) {
         this.client = client;
@@ -52,10 +56,9 @@ public final class TransactionPartitions {
     }
 
     /**
-     * One partition, and the transaction that it is written to for.
-     *
-     * @param mayAdd whether the partition becomes a part of the transaction if it is none yet, as
-     *     clients of the second version of transactions leave it to the broker
+     * A partition and the transaction that writes to it.
+     * @param mayAdd whether to add the partition to the transaction if necessary; clients of
+     * transaction version 2 leave that to the broker
      */
     public record Claim(
             String transactionalId,
@@ -66,16 +69,16 @@ public final class TransactionPartitions {
             boolean mayAdd) {}
 
     /**
-     * Empty when the partition is a part of the open transaction, else why it is not. Never fails.
-     * CONCURRENT_TRANSACTIONS, NOT_COORDINATOR and what else may pass is for the caller to try
-     * again.
+     * Completes with empty if the partition is part of the open transaction, or else with the
+     * reason. Never fails. The caller retries CONCURRENT_TRANSACTIONS, NOT_COORDINATOR and other
+     * transient errors.
      */
     public CompletableFuture<Optional<Rejected>> confirm(Claim claim) {
         return verify(claim).thenApply(Verification::objection);
     }
 
     /**
-     * @param startMs of the open transaction, or {@link EndedOffsets#UNKNOWN_START}
+     * @param startMs the start time of the open transaction, or {@link EndedOffsets#UNKNOWN_START}
      */
     public record Verification(Optional<Rejected> objection, long startMs) {}
 
@@ -95,7 +98,7 @@ public final class TransactionPartitions {
                 .orElse(EndedOffsets.UNKNOWN_START);
     }
 
-    /** As {@link #confirm}, and identifies the transaction. */
+    /** Like {@link #confirm}, but also identifies the transaction. */
     public CompletableFuture<Verification> verify(Claim claim) {
         MetadataImage now = image.get();
         PartitionImage shard = CoordinatorShards.shardOfTransaction(claim.transactionalId(), now);
@@ -104,7 +107,7 @@ public final class TransactionPartitions {
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
                     refused(
-                            Rejection.COORDINATOR_NOT_AVAILABLE,
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "no coordinator is available for transactional id %s"
                                     .formatted(claim.transactionalId())));
         }
@@ -120,7 +123,7 @@ public final class TransactionPartitions {
                         failure == null
                                 ? outcome(claim, response)
                                 : refused(
-                                        Rejection.NETWORK_EXCEPTION,
+                                        ErrorCode.NETWORK_EXCEPTION,
                                         "the coordinator of transactional id %s did not respond: %s"
                                                 .formatted(
                                                         claim.transactionalId(),
@@ -156,7 +159,7 @@ public final class TransactionPartitions {
                             .find(claim.partition())
                             .partitionErrorCode();
         }
-        Rejection reason = ErrorTable.rejection(code);
+        ErrorCode reason = ErrorTable.rejection(code);
         return reason == null
                 ? new Verification(
                         Optional.empty(),
@@ -171,7 +174,7 @@ public final class TransactionPartitions {
                                         Errors.forCode(code).message()));
     }
 
-    private static Verification refused(Rejection reason, String message) {
+    private static Verification refused(ErrorCode reason, String message) {
         return new Verification(
                 Optional.of(new Rejected(reason, message)), EndedOffsets.UNKNOWN_START);
     }

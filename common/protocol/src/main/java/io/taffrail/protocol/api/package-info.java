@@ -1,6 +1,4 @@
-/**
- * What every node answers from the metadata image alone, and what it forwards to the controller.
- */
+/** The APIs that every node serves from its metadata image or forwards to the controller. */
 @NullMarked
 package io.taffrail.protocol.api;
 

@@ -1,15 +1,14 @@
 package io.taffrail.protocol.client;
 
 /**
- * The bounds of the connections to other nodes.
- *
- * @param clientId what the other side sees in its logs
- * @param ioThreads event loops for all connections
- * @param connectTimeoutMs until an attempt to connect is given up
- * @param requestTimeoutMs until a request without an answer fails; its connection is then closed,
- *     since answers come in order
- * @param responseBytesMax the largest answer that is taken
- * @param inFlightMax requests of one connection that may wait for their answers; one more fails
+ * Limits for connections to other nodes.
+ * @param clientId the client id that the peer sees in its logs
+ * @param ioThreads the number of event loops for all connections
+ * @param connectTimeoutMs the timeout of a connection attempt
+ * @param requestTimeoutMs the timeout of a request; it also closes the connection, because
+ * responses arrive in order
+ * @param responseBytesMax the maximum size of a response
+ * @param inFlightMax the maximum number of requests in flight per connection; additional ones fail
  */
 public record ClientConfig(
         String clientId,

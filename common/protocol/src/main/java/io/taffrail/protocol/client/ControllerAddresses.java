@@ -3,8 +3,8 @@ package io.taffrail.protocol.client;
 import java.util.List;
 
 /**
- * Where the controllers are, for services that share a process with one: its port may be any free
- * one, so that it is known only once it listens.
+ * The controllers' addresses, for services that share a process with a controller. It may bind to
+ * any free port, so its address is known only once it listens.
  */
 @FunctionalInterface
 public interface ControllerAddresses {

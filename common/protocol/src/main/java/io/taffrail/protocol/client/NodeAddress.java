@@ -1,6 +1,6 @@
 package io.taffrail.protocol.client;
 
-/** Where a node listens. */
+/** A node's host and port. */
 public record NodeAddress(String host, int port) {
 
     /**

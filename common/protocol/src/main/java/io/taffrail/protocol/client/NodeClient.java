@@ -27,13 +27,12 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to other nodes over the Kafka wire, with one connection for each address and
- * purpose. Safe for any thread; futures complete on an event loop, so what hangs on them must not
- * block.
+ * Sends Kafka protocol requests to other nodes, with one connection per address and lane.
+ * Thread-safe. Futures complete on an event loop, so their callbacks must not block.
  */
 public final class NodeClient implements AutoCloseable {
 
-    /** The highest version that both nodes know. */
+    /** The highest version that both nodes support. */
     public static final int HIGHEST_COMMON = -1;
 
     static final String CLOSED = "is no longer contacted, because this node is shutting down";
@@ -45,15 +44,15 @@ public final class NodeClient implements AutoCloseable {
     private final EventLoopGroup group;
     private final ConcurrentHashMap<Lane, NodeConnection> connections = new ConcurrentHashMap<>();
 
-    /** Every open socket; closes what is added once it was closed itself. */
+    /** All open sockets. Once the group is closed, it closes any socket that is added. */
     private final ChannelGroup sockets =
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     private volatile boolean isClosed;
 
     /**
-     * Requests that wait long (a fetch) must not stand before those that do not (a produce), since
-     * a node answers in order: each purpose has its own connection.
+     * A node responds in order, so slow requests (a fetch) must not share a connection with fast
+     * ones (a produce). Each lane has its own connection.
      */
     private record Lane(NodeAddress address, int lane) {}
 
@@ -62,16 +61,17 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * @param clientId what each request says of its sender from now on; called on event loops
+     * @param clientId supplies the client id of each request; called on event loops
      */
     public NodeClient(ClientConfig config, Supplier<String> clientId) {
         this(config, clientId, address -> PeerSecurity.NONE);
     }
 
     /**
-     * @param clientId what each request says of its sender from now on; called on event loops
-     * @param security encrypts, and signs in as a node, where the settings say so
-     * @param isController whether a controller listens at that address, and no broker or gateway
+     * @param clientId supplies the client id of each request; called on event loops
+     * @param security applies TLS and node authentication, if they are configured
+     * @param isController whether an address is that of a controller rather than a broker or
+     * gateway
      */
     public NodeClient(
             ClientConfig config,
@@ -105,11 +105,11 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * @param lane requests of one lane share a connection and are answered in their order
-     * @param timeoutMs counted from the moment that the request is written, and as long before
-     *     that, while the node has not yet said which versions it speaks
-     * @return fails with {@link NodeUnavailable} when no answer came; an answer that carries error
-     *     codes is a success here
+     * @param lane requests on one lane share a connection and get their responses in order
+     * @param timeoutMs counted from when the request is written; the same timeout applies before
+     * that, while the API versions are being negotiated
+     * @return fails with {@link NodeUnavailable} if no response arrives; a response with error
+     * codes counts as a success
      */
     public <T extends ApiMessage> CompletableFuture<T> send(
             NodeAddress address,
@@ -120,7 +120,7 @@ public final class NodeClient implements AutoCloseable {
         return send(address, lane, request, HIGHEST_COMMON, null, timeoutMs, responseType);
     }
 
-    /** Sends in that very version; fails when the node does not answer it. */
+    /** Sends in exactly that version, and fails if the node does not support it. */
     public <T extends ApiMessage> CompletableFuture<T> sendExactly(
             NodeAddress address,
             int lane,
@@ -132,9 +132,8 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * Sends for another user, whom the node is told where it knows how to (KIP-590).
-     *
-     * @param version the very version, or {@link #HIGHEST_COMMON}
+     * Sends on behalf of a user, in an envelope if the node supports it (KIP-590).
+     * @param version the exact version, or {@link #HIGHEST_COMMON}
      */
     public <T extends ApiMessage> CompletableFuture<T> sendFor(
             Requester requester,
@@ -167,8 +166,8 @@ public final class NodeClient implements AutoCloseable {
             answer.completeExceptionally(closed(address));
             return answer.thenApply(responseType::cast);
         }
-        // Requests go into the connection's own queue at once, so that they keep their order even
-        // while it is being opened.
+        // Requests are queued on the connection immediately, so that they keep their order while it
+        // is being opened.
         connections
                 .computeIfAbsent(new Lane(address, lane), this::open)
                 .send(request, version, requester, timeoutMs, answer);
@@ -176,10 +175,9 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request that the node does not answer: Produce with acks=0.
-     *
+     * Sends a request that has no response: Produce with acks=0.
      * @param timeoutMs how long the node may leave the request unread
-     * @return completes once the request is written; there is no word of whether the node did it
+     * @return completes once the request is written, whether or not the node processes it
      */
     public CompletableFuture<Void> sendUnanswered(
             NodeAddress address, int lane, ApiMessage request, long timeoutMs) {
@@ -223,7 +221,7 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * @param encrypting null for plain text
+     * @param encrypting null for plaintext
      */
     private void connect(
             NodeAddress address,
@@ -281,9 +279,9 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * Closes the connections, and waits until their loops have ended; whatever is asked from then
-     * on fails at once. An event loop may end without closing its sockets, and for the node at the
-     * other end this one would still be there.
+     * Closes the connections and waits for their event loops to stop. Later requests fail
+     * immediately. The sockets are closed explicitly, because an event loop may stop without
+     * closing them, and the peer would not notice the disconnect.
      */
     @Override
     public void close() {

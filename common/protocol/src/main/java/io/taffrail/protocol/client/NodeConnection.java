@@ -37,8 +37,8 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a node. It first asks which versions the node speaks and then uses the highest
- * that both know, so that nodes of two releases understand each other. Owned by its event loop.
+ * One connection to a node. It first requests the node's API versions and then uses the highest
+ * common ones, so that nodes of different releases can communicate. Owned by its event loop.
  */
 final class NodeConnection extends ChannelInboundHandlerAdapter {
 
@@ -74,7 +74,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         this.onClose = onClose;
     }
 
-    /** A connection that had to be encrypted first is open by now. */
+    /** After a TLS handshake, the channel is already active when this handler is added. */
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         if (context.channel().isActive()) {
@@ -101,7 +101,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
                 .thenAccept(answer -> onVersions((ApiVersionsResponseData) answer));
     }
 
-    /** Asks before all that waits. On the event loop. */
+    /** Sends a request ahead of all queued ones. Runs on the event loop. */
     private CompletableFuture<ApiMessage> ask(ApiMessage request, int version) {
         var answer = new CompletableFuture<ApiMessage>();
         var api = ApiCatalog.get(request.apiKey());
@@ -139,7 +139,8 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
             Map<Short, Short> versions, @Nullable Boolean isKnown, @Nullable Throwable failure) {
         Throwable cause =
                 failure == null || failure.getCause() == null ? failure : failure.getCause();
-        // In a transition the secret may be what changes, and the other one lets this node go on.
+        // During a security transition the secrets may differ, and the peer accepts this node
+        // unauthenticated.
         boolean isUnsigned = cause instanceof SaslException && security.isTransition();
         if (cause != null && !isUnsigned) {
             fail("rejected this node's authentication: " + cause.getMessage(), cause);
@@ -161,9 +162,8 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Any thread. The future fails with {@link NodeUnavailable} when no answer comes.
-     *
-     * @param requester for whom it is sent; null for this node
+     * Any thread. The future fails with {@link NodeUnavailable} if no response arrives.
+     * @param requester the user on whose behalf it is sent; null for this node
      */
     void send(
             ApiMessage request,
@@ -176,8 +176,8 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Sends what the node does not answer. Any thread. The future completes with the request itself
-     * once its last byte was written.
+     * Sends a request that has no response. Any thread. The future completes with the request
+     * itself once its last byte is written.
      */
     void sendUnanswered(ApiMessage request, long timeoutMs, CompletableFuture<ApiMessage> written) {
         var api = ApiCatalog.get(request.apiKey());
@@ -205,7 +205,7 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
             waiting.answer.completeExceptionally(
                     unavailable("has " + config.inFlightMax() + " requests in flight", null));
         } else if (highestVersions == null) {
-            // A node that hangs still takes connections: its kernel does.
+            // The kernel of a hung node still accepts connections.
             waiting.timeout = timer(waiting);
             beforeVersions.add(waiting);
         } else {
@@ -341,7 +341,9 @@ final class NodeConnection extends ChannelInboundHandlerAdapter {
         loop.execute(() -> fail(reason, cause));
     }
 
-    /** Ends the connection: everything that waits fails with the reason. On the event loop. */
+    /**
+     * Closes the connection and fails all pending requests with the reason. Runs on the event loop.
+     */
     private void fail(String reason, @Nullable Throwable cause) {
         OwnProcess.endIfOutOfMemory(cause);
         if (closed) {

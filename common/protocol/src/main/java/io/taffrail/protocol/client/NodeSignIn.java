@@ -13,7 +13,7 @@ import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Proves to another node that this is one, before anything else is asked of it. */
+/** Authenticates this node to a peer, before any other request is sent. */
 final class NodeSignIn {
 
     private static final int HANDSHAKE_VERSION = 1;
@@ -23,7 +23,7 @@ final class NodeSignIn {
     private final Other other;
     private final Executor loop;
 
-    /** The node at the other end. On its connection's event loop. */
+    /** The peer node. Called on the connection's event loop. */
     interface Other {
         CompletableFuture<ApiMessage> ask(ApiMessage request, int version);
     }
@@ -38,8 +38,8 @@ final class NodeSignIn {
     }
 
     /**
-     * @return completes with false when the other one does not let nodes sign in; fails when it
-     *     does not believe this one, or this one not it
+     * @return completes with false if the peer does not offer node authentication; fails if either
+     * side rejects the other
      */
     CompletableFuture<Boolean> begin() {
         var request = new SaslHandshakeRequestData().setMechanism(NodeSecret.MECHANISM);
@@ -50,7 +50,7 @@ final class NodeSignIn {
                                 : CompletableFuture.completedFuture(false));
     }
 
-    /** Apart from the loop, since SCRAM computes for milliseconds. */
+    /** Runs off the event loop, because a SCRAM step takes milliseconds. */
     private CompletableFuture<Boolean> goOn(byte[] challenge) {
         return CompletableFuture.supplyAsync(() -> token(challenge))
                 .thenComposeAsync(

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No answer came: the node cannot be reached, went away, or was too slow. Whether it has done what
- * it was asked for is unknown.
+ * No response arrived: the node is unreachable, disconnected or too slow. Whether it processed the
+ * request is unknown.
  */
 public final class NodeUnavailable extends IOException {
     private static final long serialVersionUID = 1L;
@@ -21,7 +21,10 @@ public final class NodeUnavailable extends IOException {
         this.isUnknownApi = isUnknownApi;
     }
 
-    /** Whether the node does not answer such requests, as one of an older build: none was sent. */
+    /**
+     * Whether the request was not sent because the node does not support it, as with an older
+     * release.
+     */
     public boolean isUnknownApi() {
         return isUnknownApi;
     }

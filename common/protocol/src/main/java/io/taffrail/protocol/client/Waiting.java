@@ -11,7 +11,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** A request to a node, and who waits for its answer. Belongs to the connection's event loop. */
+/**
+ * A pending request to a node and the future of its response. Owned by the connection's event loop.
+ */
 final class Waiting {
 
     private static final short ENVELOPE_VERSION = 0;
@@ -21,7 +23,7 @@ final class Waiting {
     final CompletableFuture<ApiMessage> answer;
     final int wantedVersion;
 
-    /** For whom it is sent; null for this node itself. */
+    /** The user on whose behalf it is sent; null for this node. */
     final @Nullable Requester requester;
 
     final long timeoutMs;
@@ -53,7 +55,7 @@ final class Waiting {
         }
     }
 
-    /** The same in an envelope that says whose it is; the envelope's answer has the answer. */
+    /** Wraps the request in an envelope that identifies the user, and unwraps the response. */
     Waiting inEnvelope(Requester sender, short toVersion, NodeAddress address) {
         stopTimer();
         var opened = new CompletableFuture<ApiMessage>();

@@ -1,4 +1,4 @@
-/** Connections to other nodes, over the same wire that clients speak. */
+/** Connections to other nodes, over the same Kafka protocol that clients use. */
 @NullMarked
 package io.taffrail.protocol.client;
 

@@ -9,18 +9,21 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
-/** One error as the answer to all of a request, in the places that Kafka's own requests know. */
+/** Builds the response that fails a whole request with one error, using Kafka's request classes. */
 public final class Refusal {
 
     private Refusal() {}
 
-    /** Null where the request wants no answer. */
+    /** Returns null if the request expects no response. */
     public static @Nullable ApiMessage of(
             ApiKeys api, short version, ApiMessage request, Errors error) {
         return of(api, version, request, error.exception());
     }
 
-    /** The same with a reason of its own, where the answer has a place for one. */
+    /**
+     * Includes the exception's message if the response has a field for it. Returns null if the
+     * request expects no response.
+     */
     public static @Nullable ApiMessage of(
             ApiKeys api, short version, ApiMessage request, ApiException error) {
         var bytes = MessageUtil.toByteBufferAccessor(request, version);

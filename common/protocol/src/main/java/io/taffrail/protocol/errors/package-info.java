@@ -1,4 +1,4 @@
-/** One table between the reasons of the kernel and the error codes of the Kafka protocol. */
+/** The mapping between the kernel's rejections and the error codes of the Kafka protocol. */
 @NullMarked
 package io.taffrail.protocol.errors;
 

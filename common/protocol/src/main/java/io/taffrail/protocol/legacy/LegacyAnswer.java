@@ -15,13 +15,13 @@ import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/** An answer in a version that no generated class writes: its bytes, after the header. */
+/** The body of a response in a version that Kafka's generated classes cannot write. */
 final class LegacyAnswer implements ApiMessage {
 
     private final short apiKey;
     private final Body body;
 
-    /** Is called twice: for the size, and to write into the frame without a copy on the heap. */
+    /** Called twice: to compute the size, and to write into the frame without a heap copy. */
     @FunctionalInterface
     interface Body {
         void writeTo(DataOutputStream out) throws IOException;
@@ -36,7 +36,7 @@ final class LegacyAnswer implements ApiMessage {
         return new LegacyAnswer(apiKey, body);
     }
 
-    /** A string: its length as an int16, and UTF-8. */
+    /** Writes an int16 length followed by UTF-8 bytes. */
     static void writeString(DataOutputStream out, String text) throws IOException {
         byte[] bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8);
         out.writeShort(bytes.length);
@@ -44,7 +44,7 @@ final class LegacyAnswer implements ApiMessage {
     }
 
     /**
-     * The error as those versions name it: a disk that failed was none of the leader's (KIP-112).
+     * These versions predate KAFKA_STORAGE_ERROR (KIP-112), so it becomes NOT_LEADER_OR_FOLLOWER.
      */
     static short error(short code) {
         return code == Errors.KAFKA_STORAGE_ERROR.code()

@@ -2,12 +2,12 @@ package io.taffrail.protocol.legacy;
 
 import org.apache.kafka.common.protocol.Readable;
 
-/** The lengths of arrays in requests that no generated class reads. */
+/** Reads array lengths in requests that Kafka's generated classes cannot read. */
 final class LegacyArray {
 
     private LegacyArray() {}
 
-    /** How many elements follow, of which each has bytes. */
+    /** Reads the element count. Each element takes at least one byte, which limits the count. */
     static int length(Readable in, String what) {
         int length = in.readInt();
         if (length < 0 || length > in.remaining()) {

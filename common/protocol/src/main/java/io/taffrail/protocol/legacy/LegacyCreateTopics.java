@@ -16,8 +16,8 @@ import org.apache.kafka.common.protocol.Readable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CreateTopics 0 and 1, as version 2. None of their answers has a throttle time, and the first has
- * no messages, and cannot ask whether a topic could be created.
+ * CreateTopics 0 and 1, translated to version 2. Their responses have no throttle time. Version 0
+ * also has no error messages and no validate-only flag.
  */
 final class LegacyCreateTopics implements ApiHandler {
 
@@ -81,7 +81,7 @@ final class LegacyCreateTopics implements ApiHandler {
         }
     }
 
-    /** As version 2; the very first always creates. */
+    /** Reads the request as version 2. Version 0 has no validate-only flag. */
     private static CreateTopicsRequestData readOld(Readable in, short version) {
         var request = new CreateTopicsRequestData();
         int topics = LegacyArray.length(in, "topic");

@@ -33,12 +33,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetch 0–3, as version 4: batches become messages, of magic 0 for versions 0 and 1 and of magic 1
- * from 2 on. The messages are made in the heap, so an answer is smaller than others may be.
+ * Fetch 0–3, translated to version 4. Batches are down-converted to messages: magic 0 for versions
+ * 0 and 1, and magic 1 from version 2. Conversion uses the heap, so these responses have a lower
+ * size limit.
  *
- * <p>A consumer of that time goes on after the last message that it got. Where nothing of what was
- * read can be shown, as with the markers of transactions, it would request the same again and
- * again; so the handler is asked once more, from behind that, for as long as the client would wait.
+ * <p>An old consumer resumes after the last message that it received. If the fetched data yields no
+ * messages, as with transaction markers, it would repeat the same request forever. The fetch is
+ * therefore retried from the offset after that data, for as long as the client would wait.
  */
 final class LegacyFetch implements ApiHandler {
 
@@ -110,7 +111,7 @@ final class LegacyFetch implements ApiHandler {
         var form = new Form(request, exchange.version());
         form.convert(answer);
         if (form.hasMoved && !form.hasNews) {
-            // Not from here: what is left out may go on for long.
+            // In a new task rather than recursively, because the skipped range may be long.
             exchange.executor().execute(() -> askAgain(exchange, request));
         } else {
             exchange.respond(write(answer, exchange.version()));
@@ -119,7 +120,7 @@ final class LegacyFetch implements ApiHandler {
 
     private record Place(String topic, int partition) {}
 
-    /** The conversion of one answer. */
+    /** The conversion of one response. */
     private final class Form {
         private final Map<Place, FetchPartition> asks = new HashMap<>();
         private final MessageSetWriter messages;
@@ -184,7 +185,7 @@ final class LegacyFetch implements ApiHandler {
         }
     }
 
-    /** The response has no field for a message. The client retries, so the log has it only once. */
+    /** The response has no error message field. The client retries, so this is logged only once. */
     private void rejectAsTooLarge(String topic, PartitionData data, FetchPartition asked) {
         if (hasWarned.compareAndSet(false, true)) {
             LOG.warn(
@@ -197,7 +198,7 @@ final class LegacyFetch implements ApiHandler {
         data.setErrorCode(Errors.MESSAGE_TOO_LARGE.code()).setRecords(MemoryRecords.EMPTY);
     }
 
-    /** The batches, read from their file where they still lie there. */
+    /** The batches, read from their file if they are not in memory. */
     private static ByteBuffer bytes(@Nullable BaseRecords records) {
         if (records instanceof RegionRecords region) {
             ByteBuffer bytes = ByteBuffer.allocate(region.sizeInBytes());
@@ -240,11 +241,12 @@ final class LegacyFetch implements ApiHandler {
     }
 
     /**
-     * As version 4, which has an isolation level. Before version 3 an answer had no bound of its
-     * own, and clients did not turn their partitions round: each gets the same share of ours.
+     * Reads the request as version 4, which adds the isolation level. Before version 3 a response
+     * has no total size limit and clients do not rotate their partitions, so each partition gets an
+     * equal share of the broker's limit.
      */
     static FetchRequestData readOld(Readable in, short version) {
-        in.readInt(); // The replica's id: ours do not speak these versions.
+        in.readInt(); // The replica id is ignored, because Taffrail's followers do not use these versions.
         var request = new FetchRequestData().setReplicaId(-1);
         request.setMaxWaitMs(in.readInt()).setMinBytes(in.readInt());
         int askedBytes = version >= MAX_BYTES_FROM ? in.readInt() : ANSWER_BYTES_MAX;

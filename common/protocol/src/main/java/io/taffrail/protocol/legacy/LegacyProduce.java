@@ -25,14 +25,17 @@ import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * Produce 0–2, as version 3: message sets become batches. The first two have no timestamps in their
- * answers, and the very first no throttle time.
+ * Produce 0–2, translated to version 3. Message sets are up-converted to batches. Responses have no
+ * timestamps in versions 0 and 1, and no throttle time in version 0.
  */
 final class LegacyProduce implements ApiHandler {
 
     private static final short OLDEST = 3;
 
-    /** Of all sets of a request, which are converted in the heap; clients send a MB at once. */
+    /**
+     * The limit for all message sets of a request, which are converted on the heap. Clients send
+     * about 1 MB per request.
+     */
     private static final int SETS_BYTES_MAX = 16 << 20;
 
     private final ApiHandler handler;
@@ -80,7 +83,7 @@ final class LegacyProduce implements ApiHandler {
                         }));
     }
 
-    /** A partition whose messages cannot be taken. */
+    /** A partition whose messages are rejected. */
     private record Refused(String topic, int partition, Errors error) {
         void addTo(ProduceResponseData response) {
             var answers = response.responses().find(topic, Uuid.ZERO_UUID);
@@ -97,7 +100,10 @@ final class LegacyProduce implements ApiHandler {
         }
     }
 
-    /** Puts batches in the place of sets; what is no set goes from the request to the refused. */
+    /**
+     * Replaces message sets with batches. Partitions that cannot be converted are removed from the
+     * request and returned.
+     */
     private List<Refused> convert(ProduceRequestData request) {
         var reader = new MessageSetReader(SETS_BYTES_MAX);
         long nowMs = clock.nowMs();
@@ -157,7 +163,7 @@ final class LegacyProduce implements ApiHandler {
         }
     }
 
-    /** As version 3, which begins with the id of a transaction. */
+    /** Reads the request as version 3, which adds a leading transactional id. */
     private static ProduceRequestData readOld(Readable in) {
         var request = new ProduceRequestData().setTransactionalId(null);
         request.setAcks(in.readShort()).setTimeoutMs(in.readInt());

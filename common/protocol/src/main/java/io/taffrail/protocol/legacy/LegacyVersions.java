@@ -6,15 +6,15 @@ import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Puts the old versions before the handlers that have any. */
+/** Adds support for removed protocol versions to the handlers that need it. */
 public final class LegacyVersions {
 
     private LegacyVersions() {}
 
     /**
-     * The same handlers in the same order, with Produce, Fetch and CreateTopics from version 0 on.
-     *
-     * @param clock for messages of magic 0, which have no time of their own
+     * Wraps the Produce, Fetch and CreateTopics handlers so that they start at version 0, keeping
+     * the order of all handlers.
+     * @param clock supplies timestamps for messages of magic 0, which have none
      */
     public static List<ApiHandler> before(Collection<? extends ApiHandler> handlers, Clock clock) {
         return handlers.stream().map(handler -> before(handler, clock)).toList();

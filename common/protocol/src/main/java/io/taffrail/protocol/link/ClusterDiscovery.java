@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests the metadata from one controller after the other, before a node registers. */
+/** Requests the metadata from each controller in turn, before a node registers. */
 final class ClusterDiscovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
@@ -65,7 +65,7 @@ final class ClusterDiscovery {
             followed.apply(response);
         }
         if (followed.now().clusterId().isEmpty()) {
-            // A controller that was started with us needs a moment more than we do.
+            // A controller that started together with this node takes a little longer to be ready.
             LOG.debug("controller {} does not have a cluster id yet", rota.current(), failure);
             notices.onUnknown(
                     attempt, rota.current(), Registration.whyUnknown(response, failure), retryMs);

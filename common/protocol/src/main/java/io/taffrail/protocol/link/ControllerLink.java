@@ -28,10 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's tie to the active controller: it registers, sends heartbeats and follows the metadata
- * log. What it has been told ({@link FollowedImage}) may be read by any thread; all else belongs to
- * the loop that was given. Any failure ends in the same place: wait a little, try the next
- * controller, register again.
+ * A node's link to the active controller: it registers, sends heartbeats and follows the metadata
+ * log. Any thread may read the metadata ({@link FollowedImage}); all other state is owned by the
+ * given loop. Every failure is handled the same way: back off, move to the next controller and
+ * register again.
  */
 public final class ControllerLink implements AutoCloseable {
 
@@ -40,7 +40,7 @@ public final class ControllerLink implements AutoCloseable {
     private static final int FOLLOW_WAIT_MS = 5_000;
 
     private enum Phase {
-        /** It looks for the active controller. */
+        /** Looking for the active controller. */
         UNREGISTERED,
         REGISTERED,
         CLOSED
@@ -68,7 +68,7 @@ public final class ControllerLink implements AutoCloseable {
     private final RetryNotices notices = new RetryNotices();
     private volatile Phase phase = Phase.UNREGISTERED;
 
-    /** Whether the controller that answered last lets this node serve. */
+    /** Whether this node was unfenced in the last heartbeat response. */
     private volatile boolean isServing;
 
     private boolean isLeaving;
@@ -83,9 +83,8 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * Begins: finds the cluster, without being part of it yet.
-     *
-     * @return completes on the link's loop with the id of the cluster
+     * Discovers the cluster without joining it.
+     * @return completes on the link's loop with the cluster id
      */
     public CompletableFuture<String> discover() {
         return new ClusterDiscovery(
@@ -99,8 +98,8 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * As {@link #discover()}, but ends a node that would weaken the cluster's security. The node's
-     * protections become part of its registration.
+     * Like {@link #discover()}, but stops a node that would weaken the cluster's security. The
+     * node's protections become part of its registration.
      */
     public CompletableFuture<Void> discover(NodeSecurity security) {
         return discover().thenRunAsync(() -> declareProtections(security), loop::execute);
@@ -123,8 +122,7 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * Becomes part of the cluster, and stays so until the link is closed.
-     *
+     * Joins the cluster, and stays registered until the link is closed.
      * @param ofDirectories ids of the node's log directories; empty for a gateway
      */
     public void register(List<UUID> ofDirectories) {
@@ -144,8 +142,7 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * Asks to be fenced while that is so; looked at with each heartbeat.
-     *
+     * Requests fencing while the condition holds. It is checked for each heartbeat.
      * @param wanted called on the link's loop
      */
     public void fenceWhile(BooleanSupplier wanted) {
@@ -153,38 +150,37 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * Told of every heartbeat that a controller answers with leave to serve.
-     *
+     * Sets the callback for every heartbeat response in which the node is unfenced.
      * @param told called on the link's loop
      */
     public void whenToldToServe(Runnable told) {
         loop.execute(() -> onToldToServe = told);
     }
 
-    /** What is known of the cluster; empty before the first answer. */
+    /** The cluster's metadata; empty before the first response. */
     public MetadataImage image() {
         return followed.now();
     }
 
-    /** Called on the link's loop with every new image, and at once with the present one. */
+    /**
+     * Calls the listener on the link's loop with the current image, and then with every new one.
+     */
     public void listen(Consumer<MetadataImage> listener) {
         followed.listen(listener);
     }
 
     /**
-     * Waits until the image is as wanted.
-     *
-     * @return completes on the link's loop with true, or with false after the time
+     * Waits until the image satisfies the predicate.
+     * @return completes on the link's loop with true, or with false on timeout
      */
     public CompletableFuture<Boolean> await(Predicate<MetadataImage> wanted, long timeoutMs) {
         return followed.await(wanted, timeoutMs);
     }
 
     /**
-     * Asks the controller for everything up to now.
-     *
-     * @return completes on the link's loop, with true when the image has it and every listener has
-     *     been told, and with false when the controller could not be asked
+     * Fetches the latest metadata from the controller.
+     * @return completes on the link's loop with true once the image is updated and all listeners
+     * are notified, or with false if the request failed
      */
     public CompletableFuture<Boolean> refresh() {
         var refreshing = new CompletableFuture<Boolean>();
@@ -218,26 +214,26 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * The epoch of the last registration; -1 before the first. It stays while another controller is
-     * looked for, for it holds until the cluster knows of another.
+     * The epoch of the last registration; -1 before the first. It is kept while the link looks for
+     * another controller, because it remains valid until the cluster assigns a new one.
      */
     public long nodeEpoch() {
         return nodeEpoch;
     }
 
-    /** Sends a request to the controller that was active last. */
+    /** Sends a request to the last known active controller. */
     public <T extends ApiMessage> CompletableFuture<T> send(
             ApiMessage request, long timeoutMs, Class<T> responseType) {
         return client.send(rota.current(), Lanes.of(request), request, timeoutMs, responseType);
     }
 
-    /** As {@link #send}, of what may take the controller long to answer. */
+    /** Like {@link #send}, for requests that may take the controller a long time. */
     public <T extends ApiMessage> CompletableFuture<T> lookUp(
             ApiMessage request, long timeoutMs, Class<T> responseType) {
         return client.send(rota.current(), Lanes.LOOK_UP, request, timeoutMs, responseType);
     }
 
-    /** Sends for another user, in that version or in {@link NodeClient#HIGHEST_COMMON}. */
+    /** Sends on behalf of a user, in the given version or {@link NodeClient#HIGHEST_COMMON}. */
     public <T extends ApiMessage> CompletableFuture<T> sendFor(
             Requester requester, ApiMessage request, int version, long timeoutMs, Class<T> type) {
         return client.sendFor(
@@ -245,8 +241,9 @@ public final class ControllerLink implements AutoCloseable {
     }
 
     /**
-     * Asks to leave: the controller moves leaders away first. Completes on the link's loop when it
-     * agrees and every listener has been told the new leaders, or when it cannot be asked.
+     * Requests a controlled shutdown, in which the controller first moves leadership away.
+     * Completes on the link's loop once the controller agrees and all listeners know the new
+     * leaders, or if the controller is unreachable.
      */
     public CompletableFuture<Void> leave() {
         loop.execute(() -> {
@@ -265,14 +262,14 @@ public final class ControllerLink implements AutoCloseable {
         loop.execute(() -> phase = Phase.CLOSED);
     }
 
-    /** Whether that attempt was given up, or the link closed. */
+    /** Whether the attempt was abandoned or the link is closed. */
     private boolean isOver(int ofAttempt) {
         return ofAttempt != attempt || phase == Phase.CLOSED;
     }
 
     /**
-     * @param afterIndex what the controller tells begins behind it; all of it, if -1
-     * @param waitMs how long the controller waits for something new
+     * @param afterIndex the response starts after this log index; -1 requests all metadata
+     * @param waitMs how long the controller waits for new entries
      */
     private CompletableFuture<FollowMetadataResponse> askMetadata(
             int lane, long afterIndex, int waitMs) {
@@ -294,7 +291,8 @@ public final class ControllerLink implements AutoCloseable {
         var request = Registration.request(config, image().clusterId(), logDirectories, nodeEpoch);
         hasDeclared = mustDeclare();
         if (!settings.isEmpty()) {
-            // Also below the level, which may have risen meanwhile. Older controllers ignore it.
+            // Sent even below the required rules level, which may have risen since. Older
+            // controllers ignore it.
             DeclaredSettings.write(request, settings);
         }
         client.send(
@@ -348,7 +346,7 @@ public final class ControllerLink implements AutoCloseable {
         heartbeat(ofAttempt);
     }
 
-    /** This process must not take part in the cluster any more. */
+    /** Removes this process from the cluster after a fatal error. */
     private void end(String why) {
         phase = Phase.CLOSED;
         LOG.error("{}", why);
@@ -406,7 +404,7 @@ public final class ControllerLink implements AutoCloseable {
         }
         rota.resetBackoff();
         isServing = !response.isFenced();
-        // A fenced node leads nothing that would have to move first.
+        // A fenced node has no leadership to move first.
         if (isLeaving && (response.shouldShutDown() || response.isFenced())) {
             refresh().thenAccept(_ -> left.complete(null));
             return;
@@ -420,7 +418,7 @@ public final class ControllerLink implements AutoCloseable {
             register();
             return;
         }
-        // A node that may not serve yet asks again soon: the cluster waits for it.
+        // A fenced node sends its next heartbeat sooner, because the cluster is waiting for it.
         long pauseMs =
                 response.isFenced()
                         ? Math.min(20, config.heartbeatMs())

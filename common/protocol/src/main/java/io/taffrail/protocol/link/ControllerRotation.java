@@ -7,23 +7,25 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The controllers in the order in which a node tries them, and for how many heartbeats it waits for
- * each. On the link's loop, but for {@link #current}.
+ * The order in which a node tries the controllers, and the timeouts, in heartbeat intervals. Owned
+ * by the link's loop, except for {@link #current}.
  */
 final class ControllerRotation {
 
     /**
-     * A controller that owes a serving node an answer for so long is given up. Its successor gives
-     * each node a session, four heartbeats from when it begins to lead, to be found.
+     * An unfenced node abandons a controller that has not responded for this long. A new leader
+     * gives each node one session, four heartbeats from the start of its leadership, to find it.
      */
     private static final int TO_ANSWER = 3;
 
-    /** It would hold a serving node up each time that it comes round. */
+    /**
+     * For an unresponsive controller, which would otherwise delay an unfenced node in every round.
+     */
     private static final int OF_THE_SILENT = 1;
 
     /**
-     * To let a node in or out, a controller agrees with the others first, and may have thousands of
-     * partitions to change. No client misses the node meanwhile.
+     * To unfence a node or let it shut down, a controller must reach a quorum and may have to
+     * change thousands of partitions. No client depends on the node during that time.
      */
     private static final int TO_DECIDE = 10;
 
@@ -32,7 +34,7 @@ final class ControllerRotation {
 
     private final List<NodeAddress> all;
 
-    /** Those that have not answered when they were asked last. */
+    /** The controllers that did not respond to their last request. */
     private final Set<NodeAddress> silent = new HashSet<>();
 
     private int turn;
@@ -44,19 +46,19 @@ final class ControllerRotation {
         this.current = all.getFirst();
     }
 
-    /** The one that is asked now, or was asked last. Any thread. */
+    /** The controller that is in use, or was used last. Any thread. */
     NodeAddress current() {
         return current;
     }
 
-    /** Begins to ask the one whose turn it is. */
+    /** Makes the controller whose turn it is the current one. */
     void begin() {
         // The list changes when controllers join or leave.
         List<NodeAddress> now = List.copyOf(all);
         current = now.get(Math.floorMod(turn, now.size()));
     }
 
-    /** The next one has its turn when the node asks again. */
+    /** Moves on, so that the next attempt uses the next controller. */
     void pass() {
         turn++;
         failures++;
@@ -75,7 +77,7 @@ final class ControllerRotation {
         return new Backoff(first, max).delayMs(1 + failures / all.size() / ROUNDS_PER_DOUBLING);
     }
 
-    /** Notes whether the present one has answered. */
+    /** Records whether the current controller responded. */
     void note(boolean hasAnswered) {
         if (hasAnswered) {
             silent.remove(current);
@@ -85,7 +87,7 @@ final class ControllerRotation {
     }
 
     /**
-     * @param isServing whether the node was let serve when a controller answered last
+     * @param isServing whether the node was unfenced in the last heartbeat response
      */
     long heartbeatsToRegister(boolean isServing) {
         // A hung controller must not keep the node from a new leader for a whole session.
@@ -96,7 +98,7 @@ final class ControllerRotation {
     }
 
     /**
-     * @param mayWait whether the node waits to be let in or out
+     * @param mayWait whether the node is waiting to be unfenced or to shut down
      */
     static int heartbeatsToAnswer(boolean mayWait) {
         return mayWait ? TO_DECIDE : TO_ANSWER;

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The metadata as far as the controller has told it, and its listeners. It only ever gets newer,
- * whatever controller answers, which is why it is apart from the link: that starts again with every
+ * The metadata received from the controllers, and its listeners. The image only moves forward,
+ * whichever controller responds, so it is kept apart from the link, which restarts with each
  * controller.
  *
- * <p>Written on the link's loop alone; any thread reads.
+ * <p>Only the link's loop writes; any thread may read.
  */
 final class FollowedImage {
 
@@ -29,12 +29,14 @@ final class FollowedImage {
         this.loop = loop;
     }
 
-    /** Empty before the first answer. */
+    /** Empty before the first response. */
     MetadataImage now() {
         return image;
     }
 
-    /** The last log entry that the image has, as the controller is asked for more. */
+    /**
+     * The index of the last applied log entry, in the form that a FollowMetadata request expects.
+     */
     long knownIndex() {
         return image.appliedIndex() == 0 ? NOTHING_KNOWN : image.appliedIndex();
     }
@@ -66,12 +68,12 @@ final class FollowedImage {
         return waiting;
     }
 
-    /** Takes in what is newer, and tells it. On the loop. */
+    /** Applies any newer metadata and notifies the listeners. Runs on the loop. */
     void apply(FollowMetadataResponse response) {
         MetadataImage before = image;
         MetadataImage after = before;
         if (response.isSnapshot()) {
-            // Two requests may be under way, and the older answer come last.
+            // Two requests may be in flight, and the older response may arrive last.
             after =
                     response.image().appliedIndex() > before.appliedIndex()
                             ? response.image()

@@ -3,19 +3,19 @@ package io.taffrail.protocol.link;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** The connections of a node to its controller. Each answers its requests in their order. */
+/** A node's connections to its controller. Responses arrive in order on each. */
 final class Lanes {
 
     static final int CONTROL = 0;
 
     static final int FOLLOW = 1;
 
-    /** For questions that may take long: ISR changes must not wait for their responses. */
+    /** For slow queries, which must not delay ISR changes. */
     static final int LOOK_UP = 2;
 
     /**
-     * The controller fences the node when this connection ends, so no other request may time out on
-     * it.
+     * The controller fences the node when this connection closes, so no other request may time out
+     * on it.
      */
     static final int HEARTBEAT = 3;
 

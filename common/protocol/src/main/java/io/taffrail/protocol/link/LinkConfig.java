@@ -10,16 +10,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a node is, and where its controllers are.
- *
- * @param controllers every controller; the active one is found among them
- * @param nodeId brokers below 1000, gateways from 1000
- * @param incarnationId new with every start of the process
- * @param endpoints where clients reach the node; asked for at registration, since a port may not be
- *     known before
- * @param rack null when there are none
- * @param heartbeatMs how often the node tells that it lives
- * @param retryMs how long a round of asking all controllers takes while none of them leads
+ * A node's identity and the addresses of its controllers.
+ * @param controllers all controllers, among which the active one is found
+ * @param nodeId below 1000 for brokers, from 1000 for gateways
+ * @param incarnationId new for each start of the process
+ * @param endpoints the advertised endpoints; read at registration, because a port may not be known
+ * earlier
+ * @param rack null if racks are not used
+ * @param heartbeatMs the heartbeat interval
+ * @param retryMs the duration of one round of all controllers while none is the leader
  */
 public record LinkConfig(
         List<NodeAddress> controllers,
@@ -32,7 +31,9 @@ public record LinkConfig(
 
     private static final int HEARTBEATS_A_SESSION = 4;
 
-    /** Several in each session, however short the controllers have made it. */
+    /**
+     * Ensures several heartbeats per session, however short the controllers' session timeout is.
+     */
     long heartbeatMs(MetadataImage image) {
         return Math.min(heartbeatMs, SessionTimeout.ms(image) / HEARTBEATS_A_SESSION);
     }

@@ -13,14 +13,14 @@ import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** What a node says of itself when it registers, and what a refusal of that means. */
+/** Builds a node's registration and heartbeat requests, and explains rejections. */
 final class Registration {
 
     private Registration() {}
 
     /**
-     * @param clusterId the cluster that the node's data belongs to; empty when it has none yet
-     * @param previousEpoch the registration that this process had before, or -1
+     * @param clusterId the cluster that the node's data belongs to; empty if it has none yet
+     * @param previousEpoch the epoch of this process's previous registration, or -1
      */
     static BrokerRegistrationRequestData request(
             LinkConfig config, String clusterId, List<UUID> logDirectories, long previousEpoch) {
@@ -64,7 +64,7 @@ final class Registration {
                 .setWantShutDown(isLeaving);
     }
 
-    /** The response has no place for words, so they go into the node's log. */
+    /** The response has no error message field, so this explanation goes into the node's log. */
     static String refusal(short code) {
         Errors error = Errors.forCode(code);
         return switch (error) {
@@ -94,7 +94,9 @@ final class Registration {
                         nodeId, other == null ? "" : " (last known at " + other.endpoints() + ")");
     }
 
-    /** Why a controller has not said to which cluster it belongs, as the log continues its name. */
+    /**
+     * Why a controller did not return its cluster id, worded to follow its address in a log line.
+     */
     static String whyUnknown(
             @Nullable FollowMetadataResponse response, @Nullable Throwable failure) {
         if (failure != null) {

@@ -10,14 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs why a controller is not used, once for each controller and reason: one may be away for long,
- * and another not lead. If none can be used for 30 s, it warns once a minute. On the link's loop.
+ * Logs why a controller is not used, once per controller and reason, because one may be down for a
+ * long time while another is not the leader. If none can be used for 30 s, it warns once a minute.
+ * Owned by the link's loop.
  */
 final class RetryNotices {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLink.class);
 
-    /** Reasons have the words of exceptions in them, so their number needs a bound. */
+    /** Reasons include exception messages, so their number must be limited. */
     private static final int TOLD_MAX = 20;
 
     /** Controllers that are started together with this node need some time. */
@@ -36,7 +37,7 @@ final class RetryNotices {
         }
     }
 
-    /** The same while this node looks for its cluster. */
+    /** Like a retry during cluster discovery, but not logged during the quiet period. */
     void onUnknown(int attempt, NodeAddress controller, String why, long retryMs) {
         if (attempt * retryMs > QUIET_MS) {
             onRetry(controller, why, retryMs);
@@ -61,7 +62,7 @@ final class RetryNotices {
         }
     }
 
-    /** What is wrong from now on is logged again. */
+    /** Lets later failures be logged again. */
     void reset() {
         told.clear();
         latest.clear();

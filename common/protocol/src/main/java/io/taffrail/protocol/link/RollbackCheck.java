@@ -9,15 +9,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
-/** While a node was not connected, its controller may have been restored from an older copy. */
+/** Detects a controller that was restored from an older copy while the node was disconnected. */
 final class RollbackCheck {
 
     private RollbackCheck() {}
 
     /**
-     * Calls at most one of the three outcomes, on the loop.
-     *
-     * @param known what the node had before it requested the whole metadata
+     * Calls at most one of the three callbacks, on the loop.
+     * @param known the node's image before it requested the full metadata
      */
     static void run(
             MetadataImage known,

@@ -1,4 +1,4 @@
-/** How a node follows the controller: registers, sends heartbeats, follows the metadata log. */
+/** A node's link to the controller: registration, heartbeats and following the metadata log. */
 @NullMarked
 package io.taffrail.protocol.link;
 

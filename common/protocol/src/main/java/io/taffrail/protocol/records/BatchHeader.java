@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A window on the 61 bytes that head a record batch, wherever they lie in a buffer. It copies
- * nothing, so that one instance can walk the batches of a whole log.
+ * A view of the 61-byte header of a record batch, at any position in a buffer. It copies nothing,
+ * so one instance can iterate over the batches of a whole log.
  *
  * <pre>
  *  0  base offset             int64   set by the leader; not covered by the CRC
@@ -27,7 +27,7 @@ public final class BatchHeader {
 
     public static final int SIZE_BYTES = 61;
 
-    /** Offset and length: what must be read to know where the next batch starts. */
+    /** The offset and length fields, which are enough to find the next batch. */
     public static final int PREFIX_BYTES = 12;
 
     public static final byte MAGIC = 2;
@@ -59,14 +59,14 @@ public final class BatchHeader {
     private int position;
     private final CRC32C crc = new CRC32C();
 
-    /** Looks at the batch at an absolute position of a big-endian buffer. */
+    /** Points this view at the batch at an absolute position of a big-endian buffer. */
     public BatchHeader wrap(ByteBuffer buffer, int position) {
         this.buffer = buffer;
         this.position = position;
         return this;
     }
 
-    /** Wraps the batch at that position; false when there is none, or only its beginning. */
+    /** Wraps the batch at that position. Returns false if there is none or it is incomplete. */
     public boolean wrapIfWhole(ByteBuffer bytes, int at) {
         if (bytes.limit() - at < SIZE_BYTES) {
             return false;
@@ -87,7 +87,7 @@ public final class BatchHeader {
         buffer.putLong(position, offset);
     }
 
-    /** The length field: the bytes that follow it. */
+    /** The length field: the number of bytes that follow it. */
     public int batchLength() {
         return buffer.getInt(position + LENGTH_AT);
     }
@@ -113,7 +113,7 @@ public final class BatchHeader {
         return buffer.getInt(position + CRC_AT);
     }
 
-    /** Recomputes the checksum over what the batch holds now. */
+    /** Recomputes the checksum from the batch's current contents. */
     public void updateCrc() {
         buffer.putInt(position + CRC_AT, computeCrc());
     }
@@ -143,7 +143,7 @@ public final class BatchHeader {
         return attributes() & CODEC_MASK;
     }
 
-    /** Says which codec packed the records; the checksum is left as it was. */
+    /** Sets the codec without updating the checksum. */
     void compressionId(int id) {
         attributes((attributes() & ~CODEC_MASK) | id);
     }
@@ -156,12 +156,12 @@ public final class BatchHeader {
         return (attributes() & TRANSACTIONAL_FLAG) != 0;
     }
 
-    /** The same of a batch at that position, without a window on it. */
+    /** Reads the transactional flag of the batch at that position without wrapping it. */
     public static boolean isTransactional(ByteBuffer buffer, int position) {
         return (buffer.getShort(position + ATTRIBUTES_AT) & TRANSACTIONAL_FLAG) != 0;
     }
 
-    /** Makes the batch one outside of transactions, and corrects the checksum. */
+    /** Clears the transactional flag and updates the checksum. */
     void endTransaction() {
         attributes(attributes() & ~TRANSACTIONAL_FLAG);
         updateCrc();
@@ -196,19 +196,22 @@ public final class BatchHeader {
         return buffer.getLong(position + MAX_TIMESTAMP_AT);
     }
 
-    /** Corrects the newest timestamp, and the checksum that covers it. */
+    /** Sets the maximum timestamp and updates the checksum. */
     public void maxTimestamp(long timestampMs) {
         buffer.putLong(position + MAX_TIMESTAMP_AT, timestampMs);
         updateCrc();
     }
 
-    /** Gives every record of the batch the time of the append, and corrects the checksum. */
+    /** Sets the log append time for all records of the batch, and updates the checksum. */
     public void stampLogAppendTime(long nowMs) {
         attributes(attributes() | LOG_APPEND_TIME_FLAG);
         maxTimestamp(nowMs);
     }
 
-    /** Takes back {@link #stampLogAppendTime}, so that the batch can be judged again as it came. */
+    /**
+     * Undoes {@link #stampLogAppendTime}, so that the batch can be validated again as it was
+     * received.
+     */
     public void unstampLogAppendTime() {
         attributes(attributes() & ~LOG_APPEND_TIME_FLAG);
         updateCrc();

@@ -9,10 +9,10 @@ import org.apache.kafka.common.utils.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the records of one batch after another, checking their structure on the way. It is a cursor
- * and allocates nothing per record: an uncompressed batch is read where it lies, a compressed one
- * through a window that holds one record at a time, so that a small batch that unpacks to gigabytes
- * costs time up to a bound and never memory. See docs/formats/record-batch.md for the layout.
+ * Iterates over the records of a batch and validates their structure. It is a reusable cursor that
+ * allocates nothing per record. An uncompressed batch is read in place, and a compressed one
+ * through a window that holds one record at a time, so a small batch that decompresses to gigabytes
+ * costs limited time and no extra memory. See docs/formats/record-batch.md for the layout.
  */
 public final class BatchReader implements AutoCloseable {
 
@@ -60,14 +60,14 @@ public final class BatchReader implements AutoCloseable {
     private int recordEnd;
 
     /**
-     * @param recordBytesMax the longest single record that is unpacked
-     * @param decompressedBytesMax the most that one batch may unpack to
+     * @param recordBytesMax the maximum size of a decompressed record
+     * @param decompressedBytesMax the maximum size of a decompressed batch
      */
     public BatchReader(int recordBytesMax, long decompressedBytesMax) {
         this(recordBytesMax, decompressedBytesMax, Integer.MAX_VALUE);
     }
 
-    /** The same, with a limit on the compressed records and snappy blocks that fit the heap. */
+    /** Also limits the size of compressed records and snappy blocks to what fits into the heap. */
     public BatchReader(int recordBytesMax, long decompressedBytesMax, int bufferedBytesMax) {
         this.bufferedBytesMax = bufferedBytesMax;
         this.recordBytesMax = recordBytesMax;
@@ -95,7 +95,7 @@ public final class BatchReader implements AutoCloseable {
         }
         int bodyPosition = position + BatchHeader.SIZE_BYTES;
         int bodyBytes = sizeBytes - BatchHeader.SIZE_BYTES;
-        // Compaction may leave nothing of a packed batch but its header.
+        // Compaction may reduce a compressed batch to its header.
         boolean isEmpty = recordCount == 0 && bodyBytes == 0;
         if (isEmpty || header.compressionId() == Compression.NONE.id()) {
             window = buffer;
@@ -130,14 +130,13 @@ public final class BatchReader implements AutoCloseable {
 
     /**
      * Moves to the next record.
-     *
-     * @return false after the last one, when the bytes also end there
+     * @return false after the last record, provided that no bytes remain
      */
     public boolean next() throws CorruptBatchException {
         return next(_ -> {});
     }
 
-    /** The same, and reports the record's size before memory is allocated for it. */
+    /** Moves to the next record, and reports its size before memory is allocated for it. */
     public boolean next(IntConsumer onSize) throws CorruptBatchException {
         if (recordsRead == recordCount) {
             if (available(1) > 0) {
@@ -172,8 +171,8 @@ public final class BatchReader implements AutoCloseable {
     }
 
     /**
-     * The bytes of all records that are still to come, uncompressed and valid until the next
-     * record; null when they unpack to that many bytes or more.
+     * The uncompressed bytes of all remaining records, valid until the next record; null if they
+     * decompress to the limit or more.
      */
     public @Nullable ByteBuffer rest(int unpackedBytesMax) throws CorruptBatchException {
         int wanted = WINDOW_BYTES;
@@ -248,7 +247,7 @@ public final class BatchReader implements AutoCloseable {
         throw corrupt("unterminated variable-length integer");
     }
 
-    /** Brings up to {@code wanted} bytes into the window, and tells how many there are. */
+    /** Reads up to {@code wanted} bytes into the window, and returns how many are available. */
     private int available(int wanted) throws CorruptBatchException {
         if (limit - at >= wanted || stream == null) {
             return limit - at;
@@ -345,14 +344,14 @@ public final class BatchReader implements AutoCloseable {
     }
 
     /**
-     * The record as it is packed, from behind its timestamp on: its offset, key, value and headers.
-     * Valid until the next record.
+     * The encoded record after its timestamp: the offset, key, value and headers. Valid until the
+     * next record.
      */
     ByteBuffer behindTimestamp() {
         return window.slice(behindTimestamp, recordEnd - behindTimestamp);
     }
 
-    /** Where the record lies, for those who look at some of its bytes; valid until the next one. */
+    /** The buffer that contains the record, for direct access; valid until the next record. */
     public ByteBuffer window() {
         return window;
     }
@@ -365,7 +364,7 @@ public final class BatchReader implements AutoCloseable {
         return valuePosition;
     }
 
-    /** Shows the headers in their order; the views are valid until the next record. */
+    /** Visits the headers in order. The views are valid until the next record. */
     public void forEachHeader(HeaderVisitor visitor) throws CorruptBatchException {
         int resumeAt = at;
         at = headersPosition;
@@ -386,7 +385,7 @@ public final class BatchReader implements AutoCloseable {
             try {
                 stream.close();
             } catch (IOException e) {
-                // It reads from memory, and what it held goes with it.
+                // The stream reads from memory, so a failed close leaks nothing.
             }
             stream = null;
         }

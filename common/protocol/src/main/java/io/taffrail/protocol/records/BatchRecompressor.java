@@ -9,12 +9,11 @@ import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs a batch again with another codec. The records are the same bytes under every codec, so they
- * flow from one stream to the other as they are: offsets, timestamps, keys and headers cannot
- * change on the way, and no batch, however far it unpacks, is ever in memory whole but as it will
- * be stored.
+ * Recompresses a batch with another codec. The record bytes are the same under every codec, so they
+ * are copied from one stream to the other: offsets, timestamps, keys and headers cannot change, and
+ * a batch is held in memory only in its stored form.
  *
- * <p>Not safe for several threads: it reuses its buffers.
+ * <p>Not thread-safe, because it reuses its buffers.
  */
 public final class BatchRecompressor {
 
@@ -25,11 +24,11 @@ public final class BatchRecompressor {
     private final byte[] chunk = new byte[CHUNK_BYTES];
 
     /**
-     * @param batch one whole batch that has been validated, from position to limit
-     * @param sizeBytesMax the largest result that is of use
-     * @return the batch as wanted, in memory of its own unless it was so before; null when it would
-     *     be larger than the bound
-     * @throws CorruptBatchException when the batch does not unpack
+     * @param batch one complete, validated batch, from position to limit
+     * @param sizeBytesMax the maximum size of the result
+     * @return the batch in a new buffer, or unchanged if it already uses the codec; null if the
+     * result would exceed the limit
+     * @throws CorruptBatchException if the batch cannot be decompressed
      */
     public @Nullable ByteBuffer recompress(
             ByteBuffer batch, StoredCompression wanted, int sizeBytesMax)

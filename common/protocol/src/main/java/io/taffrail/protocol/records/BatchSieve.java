@@ -8,13 +8,13 @@ import java.util.BitSet;
 import org.apache.kafka.common.utils.ByteBufferOutputStream;
 
 /**
- * Writes batches again with some of their records. What stays keeps its offset, timestamp, key,
- * value and headers; the batch keeps its first and last offset, its producer and its codec.
+ * Rewrites batches with a subset of their records. A retained record keeps its offset, timestamp,
+ * key, value and headers; the batch keeps its first and last offset, its producer and its codec.
  *
- * <p>A batch is read once to choose and once more to write, and its records flow from one stream to
- * the other: however far a batch unpacks, it is in memory only as it is stored.
+ * <p>A batch is read once to select records and again to write them. Records are streamed, so a
+ * batch is held in memory only in its stored form.
  *
- * <p>Not safe for several threads: it reuses its buffers.
+ * <p>Not thread-safe, because it reuses its buffers.
  */
 public final class BatchSieve implements AutoCloseable {
 
@@ -25,27 +25,27 @@ public final class BatchSieve implements AutoCloseable {
     private final ByteBuffer start = ByteBuffer.allocate(2 * Varint.BYTES_MAX + 1);
     private final byte[] copy = new byte[COPY_BYTES];
 
-    // Of the batch that was read last: which of its records stay, by their number.
+    // The retained records of the last batch that was read, by index.
     private final BitSet kept = new BitSet();
     private int recordsRead;
     private boolean hasTombstones;
     private long maxTimestamp;
 
-    /** Says of each record whether it stays; asked in their order. */
+    /** Decides whether to retain a record. Called for each record in order. */
     @FunctionalInterface
     public interface Choice {
         boolean isKept(BatchReader record);
     }
 
     /**
-     * @param recordBytesMax the longest single record that is unpacked
-     * @param decompressedBytesMax the most that one batch may unpack to
+     * @param recordBytesMax the maximum size of a decompressed record
+     * @param decompressedBytesMax the maximum size of a decompressed batch
      */
     public BatchSieve(int recordBytesMax, long decompressedBytesMax) {
         this.reader = new BatchReader(recordBytesMax, decompressedBytesMax);
     }
 
-    /** Goes through the batch at that position; {@link #rewritten} then gives what stays. */
+    /** Selects records of the batch at that position; {@link #rewritten} then returns them. */
     public void sieve(ByteBuffer batch, int position, Choice choice) throws CorruptBatchException {
         kept.clear();
         recordsRead = 0;
@@ -70,20 +70,20 @@ public final class BatchSieve implements AutoCloseable {
         return kept.cardinality();
     }
 
-    /** Whether a record without a value is among those that stay. */
+    /** Whether any retained record is a tombstone. */
     public boolean hasTombstones() {
         return hasTombstones;
     }
 
-    /** The batch that was read last with the records that stay, in memory of its own. */
+    /** The last batch that was read, with only its retained records, in a new buffer. */
     public ByteBuffer rewritten(ByteBuffer batch, int position) throws CorruptBatchException {
         header.wrap(batch, position);
         return rewritten(batch, position, header.baseTimestamp(), header.attributes());
     }
 
     /**
-     * The same, marked with the time from which its tombstones may go. Kafka keeps that time where
-     * the base timestamp was, so the records' own are written anew.
+     * Also sets the delete horizon, after which its tombstones may be removed. Kafka stores it in
+     * the base timestamp field, so the records' timestamp deltas are rewritten.
      */
     public ByteBuffer rewritten(ByteBuffer batch, int position, long deleteHorizonMs)
             throws CorruptBatchException {
@@ -100,7 +100,8 @@ public final class BatchSieve implements AutoCloseable {
             throw new CorruptBatchException(
                     "unknown compression type " + header.compressionId() + ": expected 0 to 4");
         }
-        // With room for longer timestamps: growing would hold a large batch once more.
+        // Leave room for longer timestamp deltas, because growing the buffer would copy a large
+        // batch.
         long roomBytes =
                 Math.min((long) Varint.BYTES_MAX * recordsKept(), header.sizeInBytes() / 2);
         var target =

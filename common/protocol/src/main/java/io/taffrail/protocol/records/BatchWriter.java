@@ -10,9 +10,8 @@ import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one record batch after another. Records gather uncompressed and are packed at the end, so
- * that {@link #sizeInBytes} is exact for the uncompressed batch and a bound on what memory it
- * takes.
+ * A reusable builder of record batches. Records are collected uncompressed and compressed at the
+ * end, so {@link #sizeInBytes} is exact for the uncompressed batch and limits its memory use.
  */
 public final class BatchWriter {
 
@@ -29,7 +28,7 @@ public final class BatchWriter {
     private int attributes;
 
     /**
-     * @param batchBytesMax the size from which on {@link #append} refuses all but a first record
+     * @param batchBytesMax the size above which {@link #append} rejects any record but the first
      */
     public BatchWriter(Compression compression, int batchBytesMax) {
         this.compression = compression;
@@ -48,7 +47,7 @@ public final class BatchWriter {
         return this;
     }
 
-    /** Makes the batch that of an idempotent producer. */
+    /** Sets the fields of an idempotent producer. */
     public BatchWriter producer(long producerId, short producerEpoch, int baseSequence) {
         this.producerId = producerId;
         this.producerEpoch = producerEpoch;
@@ -56,13 +55,13 @@ public final class BatchWriter {
         return this;
     }
 
-    /** Makes the batch a part of its producer's transaction. */
+    /** Marks the batch as transactional. */
     public BatchWriter transactional() {
         attributes |= 0x10;
         return this;
     }
 
-    /** Makes the batch a marker that clients do not see. */
+    /** Marks the batch as a control batch, which applications do not see. */
     public BatchWriter control() {
         attributes |= 0x20;
         return this;
@@ -94,10 +93,9 @@ public final class BatchWriter {
     }
 
     /**
-     * Adds a record, whose buffers are left as they were.
-     *
-     * @return false, and nothing added, when the batch would grow over its bound. The first record
-     *     is always taken: whether it is too large is for the log to say.
+     * Appends a record without changing its buffers.
+     * @return false, without appending, if the batch would exceed its limit. The first record is
+     * always accepted, because the log decides whether it is too large.
      */
     public boolean append(
             long timestampMs,
@@ -145,8 +143,8 @@ public final class BatchWriter {
     }
 
     /**
-     * The finished batch, in memory of its own, with base offset 0 and no leader epoch; the writer
-     * is empty again afterwards.
+     * Returns the finished batch in a new buffer, with base offset 0 and no leader epoch, and
+     * resets the writer.
      */
     public ByteBuffer build() {
         ByteBuffer batch = compression == Compression.NONE ? copy() : compressed();

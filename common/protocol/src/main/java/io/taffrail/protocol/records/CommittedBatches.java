@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Takes the records of aborted transactions out of fetched batches, as Kafka's consumers pass over
- * them (KIP-98): those of a producer from the first offset of its aborted transaction on, until its
- * marker. An empty batch stays in the place of each, as compaction leaves it, so that readers go on
- * behind it.
+ * Removes the records of aborted transactions from fetched batches, as Kafka's consumers skip them
+ * (KIP-98): a producer's records from the first offset of its aborted transaction up to its marker.
+ * Each such batch is replaced with an empty one, as after compaction, so that readers advance past
+ * it.
  */
 public final class CommittedBatches {
 
     private CommittedBatches() {}
 
-    /** A transaction that has aborted, as the answer to a fetch names it. */
+    /** An aborted transaction, as listed in a fetch response. */
     public record Aborted(long producerId, long firstOffset) {}
 
     /**
-     * @param fetched whole batches; the last one may be cut off, and stays so
-     * @param aborted all that have records among these batches
-     * @return the same buffer when none was aborted
+     * @param fetched complete batches; the last may be truncated, and is copied unchanged
+     * @param aborted all aborted transactions that have records in these batches
+     * @return the same buffer if there are no aborted transactions
      */
     public static ByteBuffer of(ByteBuffer fetched, List<Aborted> aborted) {
         return aborted.isEmpty() ? fetched : without(fetched, aborted);

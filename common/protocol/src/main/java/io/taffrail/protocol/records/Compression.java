@@ -10,8 +10,8 @@ import org.apache.kafka.common.utils.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codecs of a record batch, in the order of their numbers on the wire. Kafka's own streams do
- * the work, since snappy and lz4 are framed in ways that only Kafka uses.
+ * The codecs of a record batch, in the order of their protocol ids. They use Kafka's streams,
+ * because Kafka's framing of snappy and lz4 is non-standard.
  */
 public enum Compression {
     NONE(CompressionType.NONE),
@@ -28,7 +28,7 @@ public enum Compression {
         this.codec = org.apache.kafka.common.compress.Compression.of(type).build();
     }
 
-    /** The codec of that number, or null when there is none. */
+    /** The codec with that id, or null if there is none. */
     public static @Nullable Compression forId(int id) {
         return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
     }
@@ -38,15 +38,16 @@ public enum Compression {
     }
 
     /**
-     * A stream of the original bytes. Bad input shows as an {@link IOException} or an unchecked
-     * exception of the codec, while it is opened or read.
+     * A stream of the decompressed bytes. Invalid input causes an {@link IOException} or an
+     * unchecked exception from the codec when the stream is opened or read.
      */
     InputStream decompress(ByteBuffer compressed, BufferSupplier buffers) throws IOException {
         return decompress(compressed, BatchHeader.MAGIC, buffers);
     }
 
     /**
-     * @param magic of the message around: lz4 summed its frames differently in magic 0
+     * @param magic the magic of the wrapper message; lz4 frames have a different checksum in magic
+     * 0
      */
     InputStream decompress(ByteBuffer compressed, byte magic, BufferSupplier buffers)
             throws IOException {
@@ -58,7 +59,7 @@ public enum Compression {
     }
 
     /**
-     * @param level in the codec's own scale, or 0 for its default; those without levels ignore it
+     * @param level on the codec's own scale, or 0 for its default; ignored by codecs without levels
      */
     OutputStream compress(ByteBufferOutputStream target, int level) {
         return level == 0

@@ -1,6 +1,6 @@
 package io.taffrail.protocol.records;
 
-/** A batch cannot be read: its bytes contradict themselves, or it exceeds a limit. */
+/** A batch cannot be read, because it is malformed or exceeds a limit. */
 public final class CorruptBatchException extends Exception {
     private static final long serialVersionUID = 1L;
 

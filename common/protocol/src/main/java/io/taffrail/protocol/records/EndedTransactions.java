@@ -9,20 +9,20 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Batches as they are when their transactions are over: a {@link GapBatch} stands where one was
- * aborted, and what was committed needs no marker any more.
+ * Rewrites batches whose transactions have ended: aborted ones are replaced with a {@link
+ * GapBatch}, and committed ones become non-transactional, so they need no marker.
  */
 public final class EndedTransactions {
 
     private EndedTransactions() {}
 
-    /** The records of that producer from that offset on, up to its next marker. */
+    /** The producer's records from that offset up to its next marker. */
     public record Aborted(long producerId, long firstOffset) {}
 
     /**
-     * @param batches whole ones, which all readers of committed records may see
-     * @param aborted as a fetch of committed records tells them
-     * @return other memory with the same offsets
+     * @param batches complete batches that {@code read_committed} consumers may see
+     * @param aborted as returned by a {@code read_committed} fetch
+     * @return a new buffer with the same offsets
      */
     public static ByteBuffer settle(ByteBuffer batches, List<Aborted> aborted) {
         ByteBuffer settled = ByteBuffer.allocate(batches.remaining());

@@ -3,16 +3,17 @@ package io.taffrail.protocol.records;
 import java.nio.ByteBuffer;
 
 /**
- * A batch without records, which stands where compaction has left none. So each offset of a log
- * still lies in exactly one batch, and one that lies in none is damage, as ever. Clients know such
- * batches from Kafka's own compaction: they go on behind its last offset.
+ * A batch without records that covers the offsets from which compaction removed all records. Every
+ * offset of a log thus belongs to exactly one batch, and a missing offset always indicates
+ * corruption. Kafka's compaction also leaves empty batches, so clients continue after the last
+ * offset.
  */
 public final class GapBatch {
 
     private GapBatch() {}
 
     /**
-     * @param newestMs the newest timestamp of what was there, by which a log's age is told
+     * @param newestMs the latest timestamp of the removed records, which determines the log's age
      */
     public static ByteBuffer of(long firstOffset, long lastOffset, int leaderEpoch, long newestMs) {
         ByteBuffer batch = ByteBuffer.allocate(BatchHeader.SIZE_BYTES);
@@ -27,8 +28,8 @@ public final class GapBatch {
     }
 
     /**
-     * The same batch without its records, which still tells the last sequence of its producer. Its
-     * transaction is over, so it is a part of none any more.
+     * The batch without its records, which preserves its producer's last sequence. Its transaction
+     * has ended, so it is not transactional.
      */
     public static ByteBuffer emptied(BatchHeader full) {
         ByteBuffer batch =
@@ -39,7 +40,10 @@ public final class GapBatch {
         return finished(batch, full.maxTimestamp());
     }
 
-    /** What a gap holds from an offset on: a log may end within one that its leader has. */
+    /**
+     * The part of a gap from an offset on. A follower's log may end inside one of its leader's
+     * gaps.
+     */
     public static ByteBuffer from(long firstOffset, BatchHeader gap) {
         return ExpiryMark.putIf(
                 ExpiryMark.isOn(gap),
@@ -54,7 +58,7 @@ public final class GapBatch {
         return batch;
     }
 
-    /** Whether nothing is known of what was there, not even its producer. */
+    /** Whether the batch has neither records nor a producer. */
     public static boolean isGap(BatchHeader header) {
         return header.recordCount() == 0 && !header.hasProducerId();
     }

@@ -5,10 +5,10 @@ import net.jpountz.xxhash.XXHash64;
 import net.jpountz.xxhash.XXHashFactory;
 
 /**
- * The 128 bits that stand for a key, so that tables of keys have entries of one size: two hashes
- * with different seeds. That two of a billion keys have the same is less likely than one in 10^20.
- * Who can write to a topic can replace any of its keys anyway, so that making such a pair gains
- * nothing.
+ * A 128-bit hash of a key, so that key tables have fixed-size entries. It consists of two hashes
+ * with different seeds. The probability of a collision among a billion keys is below one in 10^20.
+ * Constructing a collision gains nothing, because a producer can overwrite any key of the topic
+ * anyway.
  */
 public record KeyHash(long high, long low) {
 
@@ -16,12 +16,12 @@ public record KeyHash(long high, long low) {
     private static final long HIGH_SEED = 0x7461666672616976L;
     private static final long LOW_SEED = 0x6c2d7461626c6573L;
 
-    /** Takes the remaining bytes of the key, and leaves the buffer as it was. */
+    /** Hashes the remaining bytes of the key without changing the buffer. */
     public static KeyHash of(ByteBuffer key) {
         return of(key, key.position(), key.remaining());
     }
 
-    /** Takes the key of the record, which must have one. */
+    /** Hashes the record's key, which must not be null. */
     public static KeyHash of(BatchReader record) {
         return of(record.window(), record.keyPosition(), record.keyLength());
     }

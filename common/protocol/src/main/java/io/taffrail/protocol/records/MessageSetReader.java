@@ -9,10 +9,9 @@ import org.apache.kafka.common.utils.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what producers sent before there were batches: a message set of magic 0 or 1, which becomes
- * one batch of version 2. A message whose attributes name a codec is a wrapper around a set of its
- * own. The offsets that producers write mean nothing, absolute or relative (KIP-31): the order
- * counts.
+ * Converts a legacy message set of magic 0 or 1 into one record batch of version 2. A message whose
+ * attributes name a codec is a wrapper around a nested set. The offsets that producers write,
+ * absolute or relative (KIP-31), are ignored: only the order counts.
  *
  * <pre>
  *  0  offset      int64
@@ -34,7 +33,7 @@ public final class MessageSetReader {
     static final int LOG_APPEND_TIME_FLAG = 0x08;
     private static final int TIMESTAMP_AT = 18;
 
-    /** Of the shortest message, that of magic 0 without key and value, after its prefix. */
+    /** The size after the prefix of the shortest message: magic 0, without key and value. */
     private static final int MESSAGE_BYTES_MIN = 4 + 1 + 1 + 4 + 4;
 
     private static final int CODEC_MASK = 0x07;
@@ -45,18 +44,18 @@ public final class MessageSetReader {
     private long unpackedBytes;
 
     /**
-     * @param unpackedBytesMax the most that all sets which this one reads may hold together, inside
-     *     of their wrappers
+     * @param unpackedBytesMax the maximum total uncompressed size of all sets that this instance
+     * reads
      */
     public MessageSetReader(int unpackedBytesMax) {
         this.unpackedBytesMax = unpackedBytesMax;
     }
 
     /**
-     * The set as one batch, packed as the first of its wrappers was: what was sent in few bytes is
-     * also kept in few while it waits. Of magic 0, which knows no times, the messages are from now.
-     *
-     * @param set from its position to its limit; left as it was
+     * Converts the set into one batch with the codec of its first wrapper, so that compressed data
+     * stays compressed while it is queued. Messages of magic 0 have no timestamp and get the
+     * current time.
+     * @param set from its position to its limit; not modified
      */
     public ByteBuffer toBatch(ByteBuffer set, long nowMs) throws CorruptBatchException {
         ByteBuffer messages = set.slice();
@@ -134,7 +133,7 @@ public final class MessageSetReader {
         return PREFIX_BYTES + length;
     }
 
-    /** Whether it is what was sent; tells how its value is packed. */
+    /** Verifies the message's magic and CRC, and returns the codec of its value. */
     private Compression check(ByteBuffer message) throws CorruptBatchException {
         checkMagic(message.get(MAGIC_AT));
         crc.reset();
@@ -177,7 +176,7 @@ public final class MessageSetReader {
         if (messageBytes > unpackedBytesMax) {
             throw tooMuch();
         }
-        // Grows with what comes, so that a length alone takes no memory.
+        // Allocates as data arrives, so that a false length cannot exhaust memory.
         byte[] rest = stream.readNBytes(messageBytes - PREFIX_BYTES);
         if (rest.length < messageBytes - PREFIX_BYTES) {
             throw new CorruptBatchException("a compressed message set ends inside a message");
@@ -217,7 +216,7 @@ public final class MessageSetReader {
         return bytes;
     }
 
-    /** From one set into its batch. */
+    /** The conversion of one set into a batch. */
     private final class Passage {
         private final BatchWriter batch;
         private final long nowMs;

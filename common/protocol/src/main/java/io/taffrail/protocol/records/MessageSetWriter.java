@@ -5,10 +5,9 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes batches as consumers read them before there were any: as messages of magic 0 or 1, each
- * with its own offset and none compressed. What the old form has no place for is left out, as Kafka
- * did: headers, the markers of transactions, and in magic 0 the timestamps. {@link
- * MessageSetReader} shows the layout.
+ * Down-converts batches to uncompressed messages of magic 0 or 1, each with its own offset. As in
+ * Kafka, whatever the old format cannot represent is dropped: headers, transaction markers, and in
+ * magic 0 the timestamps. {@link MessageSetReader} shows the layout.
  */
 public final class MessageSetWriter {
 
@@ -20,9 +19,8 @@ public final class MessageSetWriter {
     private final CRC32 crc = new CRC32();
 
     /**
-     * Messages, and where to go on reading.
-     *
-     * @param nextOffset beyond all that was looked at, also when none of it could be shown
+     * The converted messages and the offset to continue from.
+     * @param nextOffset the offset after all processed data, even if it yielded no messages
      */
     public record Messages(ByteBuffer bytes, long nextOffset) {}
 
@@ -36,11 +34,10 @@ public final class MessageSetWriter {
     }
 
     /**
-     * What the batches hold from an offset on.
-     *
-     * @param batches from position to limit; the last one may be torn, and is then left out
-     * @param bytesMax the most to write, in bytes
-     * @param atLeastOne whether a first message is written however large it is
+     * Converts the batches from an offset on.
+     * @param batches from position to limit; an incomplete last batch is skipped
+     * @param bytesMax the maximum number of bytes to write
+     * @param atLeastOne whether to write the first message even if it exceeds the limit
      */
     public Messages write(ByteBuffer batches, long fromOffset, int bytesMax, boolean atLeastOne)
             throws CorruptBatchException {
@@ -74,7 +71,7 @@ public final class MessageSetWriter {
         return new Messages(set.bytes.flip(), set.nextOffset);
     }
 
-    /** One set on its way. */
+    /** A message set that is being built. */
     private final class Set {
         private final int bytesMax;
         private final boolean atLeastOne;
@@ -91,7 +88,7 @@ public final class MessageSetWriter {
 
         void add(BatchReader reader, BatchHeader header) throws CorruptBatchException {
             while (!header.isControl() && reader.next()) {
-                // A batch is read from its beginning, also when only its end is wanted.
+                // A batch is read from its start, even if only its end is requested.
                 if (reader.offset() >= nextOffset) {
                     if (!fits(reader)) {
                         isFull = true;

@@ -2,5 +2,5 @@ package io.taffrail.protocol.records;
 
 import org.jspecify.annotations.Nullable;
 
-/** A header of a record: a name, and a value that may be missing. */
+/** A record header: a name and a nullable value. */
 public record RecordHeader(String key, byte @Nullable [] value) {}

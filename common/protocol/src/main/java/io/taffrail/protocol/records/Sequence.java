@@ -1,6 +1,6 @@
 package io.taffrail.protocol.records;
 
-/** Arithmetic of producer sequences, which count from 0 to 2^31 - 1 and then from 0 again. */
+/** Arithmetic for producer sequence numbers, which wrap from 2^31 - 1 to 0. */
 public final class Sequence {
 
     private Sequence() {}
@@ -9,7 +9,7 @@ public final class Sequence {
         return (int) ((sequence + (long) increment) & Integer.MAX_VALUE);
     }
 
-    /** How many steps lead from one sequence on to the other. */
+    /** The number of increments from one sequence number to the other. */
     public static int distance(int from, int to) {
         return (int) ((to - (long) from) & Integer.MAX_VALUE);
     }

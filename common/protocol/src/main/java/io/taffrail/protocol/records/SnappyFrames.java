@@ -3,11 +3,12 @@ package io.taffrail.protocol.records;
 import java.nio.ByteBuffer;
 
 /**
- * Checks the frames of a snappy batch before the codec sees them. The codec believes the lengths
- * that it reads and allocates memory by them, so that a few bytes could ask for gigabytes.
+ * Validates the frames of a snappy batch before the codec reads them. The codec allocates memory by
+ * the declared lengths without checking them, so a few bytes could make it allocate gigabytes.
  *
- * <p>A stream is 16 bytes of header, then chunks: length int32, and a snappy block that begins with
- * its unpacked length as a varint. Without the header the whole is one block.
+ * <p>A stream is a 16-byte header followed by chunks. Each chunk is an int32 length and a snappy
+ * block, which begins with its uncompressed length as a varint. Without the header, the data is a
+ * single block.
  */
 final class SnappyFrames {
 

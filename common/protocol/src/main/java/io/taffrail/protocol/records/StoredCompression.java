@@ -1,9 +1,8 @@
 package io.taffrail.protocol.records;
 
 /**
- * How a topic wants its batches stored, whatever the producer chose.
- *
- * @param level in the codec's own scale, or 0 for its default; codecs without levels ignore it
+ * The compression with which a topic stores its batches, regardless of the producer's.
+ * @param level on the codec's own scale, or 0 for its default; ignored by codecs without levels
  */
 public record StoredCompression(Compression compression, int level) {
 

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ends a transaction in a partition: a control batch of the producer with one record, as Kafka
- * writes it.
+ * The marker that ends a transaction in a partition: a control batch with the producer's id and one
+ * record, in Kafka's format.
  *
  * <pre>
  * key    0  version            int16  0
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *        2  coordinator epoch  int32
  * </pre>
  *
- * @param coordinatorEpoch rises with each change of the transaction's coordinator
+ * @param coordinatorEpoch increases with each change of the transaction's coordinator
  */
 public record TransactionMarker(boolean isCommit, int coordinatorEpoch) {
 
@@ -39,9 +39,8 @@ public record TransactionMarker(boolean isCommit, int coordinatorEpoch) {
     }
 
     /**
-     * The marker in a control batch.
-     *
-     * @return null when there is none: Kafka has control records of other types
+     * Reads the marker in a control batch.
+     * @return null if there is none, because Kafka also has other types of control records
      */
     public static @Nullable TransactionMarker in(ByteBuffer batch, int position) {
         try (var reader = new BatchReader(BATCH_BYTES_MAX, BATCH_BYTES_MAX)) {

@@ -2,10 +2,12 @@ package io.taffrail.protocol.records;
 
 import java.nio.ByteBuffer;
 
-/** Numbers as records have them: zig-zag, seven bits in a byte, the lowest first. */
+/**
+ * The variable-length integers of records: zigzag-encoded, seven bits per byte, lowest bits first.
+ */
 final class Varint {
 
-    /** The longest takes this many bytes. */
+    /** The maximum encoded size. */
     static final int BYTES_MAX = 10;
 
     private Varint() {}

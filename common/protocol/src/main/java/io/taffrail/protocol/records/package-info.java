@@ -1,8 +1,8 @@
 /**
- * Kafka's record batch, version 2, as bytes: a flyweight over its header, a walker over its
- * records, a writer, and the codecs; and the message sets of magic 0 and 1 that came before it.
- * Nothing here owns a thread; a flyweight, reader or writer belongs to the one thread that uses it.
- * Of Kafka's classes only the compression codecs are used.
+ * The binary format of Kafka's record batch, version 2: a header flyweight, a record reader, a
+ * writer and the codecs. Also the older message sets of magic 0 and 1. A flyweight, reader or
+ * writer is confined to the thread that uses it. The only Kafka classes used are the compression
+ * codecs.
  */
 @NullMarked
 package io.taffrail.protocol.records;

@@ -6,7 +6,7 @@ import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.jspecify.annotations.Nullable;
 
-/** Which user a client certificate is for, by Kafka's {@code ssl.principal.mapping.rules}. */
+/** Maps a client certificate to a user with Kafka's {@code ssl.principal.mapping.rules}. */
 public final class CertificateNames {
 
     private final SslPrincipalMapper rules;
@@ -16,8 +16,8 @@ public final class CertificateNames {
     }
 
     /**
-     * @param properties settings in Kafka's names
-     * @throws IllegalArgumentException for rules that cannot be read
+     * @param properties settings with Kafka's names
+     * @throws IllegalArgumentException if the rules cannot be parsed
      */
     public static CertificateNames of(Map<String, String> properties) {
         return new CertificateNames(
@@ -28,9 +28,8 @@ public final class CertificateNames {
     }
 
     /**
-     * Null when no rule has a name for it.
-     *
-     * @param subject the certificate's, as RFC 2253 writes it
+     * Returns null if no rule matches.
+     * @param subject the certificate's subject in RFC 2253 format
      */
     public @Nullable String nameOf(String subject) {
         try {

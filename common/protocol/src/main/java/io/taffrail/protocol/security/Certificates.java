@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A node's own certificates, with those that signed them. */
+/** Validates and describes a node's own certificate chains. */
 final class Certificates {
 
     private static final Map<String, String> SIGNATURES =
@@ -22,10 +22,9 @@ final class Certificates {
     private Certificates() {}
 
     /**
-     * Files are often replaced one after the other, and Java tells clients alone that a key is not
-     * that of its certificate.
-     *
-     * @throws IllegalArgumentException when the certificate cannot be used
+     * Checks that each key matches its certificate. The files are often replaced one at a time, and
+     * Java reports a mismatch only to clients.
+     * @throws IllegalArgumentException if the certificate cannot be used
      */
     static void check(KeyStore store, char @Nullable [] password) {
         try {
@@ -67,7 +66,7 @@ final class Certificates {
         }
     }
 
-    /** All certificates of a store's own chains as PEM. */
+    /** All certificates in the store's key chains, in PEM format. */
     static String asPem(KeyStore store) throws GeneralSecurityException {
         var encoder = Base64.getMimeEncoder(64, new byte[] {'\n'});
         var text = new StringBuilder();
@@ -79,7 +78,7 @@ final class Certificates {
         return text.toString();
     }
 
-    /** Whose it is and until when, for people. */
+    /** The certificate's subject and expiry date, for log messages. */
     static String describe(KeyStore store) {
         try {
             return chains(store).stream()

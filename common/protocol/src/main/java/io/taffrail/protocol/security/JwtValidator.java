@@ -41,9 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Validates an issuer's tokens, for Kafka listeners and HTTP alike, with Kafka's own validator. The
- * keys are loaded when the first token arrives, so that a node starts without its issuer, and again
- * when they are due or a token has an unknown one. Any thread.
+ * Validates an issuer's tokens with Kafka's validator, for both Kafka listeners and HTTP. The keys
+ * are loaded when the first token arrives, so that a node can start without its issuer. They are
+ * reloaded when the refresh interval has passed or a token has an unknown key. Thread-safe.
  */
 public final class JwtValidator {
 
@@ -72,7 +72,7 @@ public final class JwtValidator {
             super(reason, cause);
         }
 
-        /** Whether the signing keys could not be loaded, so that the token may well be good. */
+        /** Whether the signing keys could not be loaded, in which case the token may be valid. */
         public boolean isUndecided() {
             return Stream.iterate(getCause(), Objects::nonNull, Throwable::getCause)
                     .anyMatch(cause ->
@@ -181,7 +181,8 @@ public final class JwtValidator {
             if (!origin.holds(users, valid.principalName())) {
                 throw new Invalid("it was issued before its user was deleted", null);
             }
-            // A token that is accepted only thanks to the clock skew lasts until the end of that.
+            // A token that is accepted only because of the clock skew allowance expires when that
+            // ends.
             long expiresMs = valid.lifetimeMs() + (nowMs < valid.lifetimeMs() ? 0 : skewMs);
             return new Valid(valid.principalName(), origin, expiresMs);
         } catch (JwtValidatorException | JoseException | IllegalArgumentException e) {

@@ -25,10 +25,10 @@ import javax.security.sasl.SaslException;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.jspecify.annotations.Nullable;
 
-/** What one listener asks of those who connect to it. Any thread. */
+/** The encryption and authentication that one listener requires of its clients. Thread-safe. */
 public final class ListenerSecurity {
 
-    /** Plain text, and no word of who it is. */
+    /** Plaintext without authentication. */
     public static final ListenerSecurity NONE =
             new ListenerSecurity(
                     "KAFKA",
@@ -54,16 +54,17 @@ public final class ListenerSecurity {
     private final Map<String, Mechanism> mechanisms;
     private final @Nullable SslPrincipalMapper certificateNames;
 
-    /** One way to sign in. */
+    /** A SASL mechanism. */
     interface Mechanism {
         SaslSession begin() throws SaslException;
     }
 
     /**
-     * @param name what the settings call it
-     * @param nodes lets nodes sign in; null where they do not
-     * @param work for what takes milliseconds, so that no other client waits for it
-     * @param mechanisms for users, by name; empty where they do not sign in
+     * @param name the listener's name in the settings
+     * @param nodes authenticates nodes; null if they do not authenticate here
+     * @param work runs steps that take milliseconds, so that they do not delay other clients
+     * @param mechanisms the mechanisms for users, by name; empty if users do not authenticate with
+     * SASL
      */
     ListenerSecurity(
             String name,
@@ -101,60 +102,58 @@ public final class ListenerSecurity {
         return protocol;
     }
 
-    /** For one connection of an encrypted listener. */
+    /** Creates the TLS handler for one connection of an encrypted listener. */
     public SslHandler encrypting() {
         return Objects.requireNonNull(keys, "a plaintext listener").ofServer(work);
     }
 
-    /** Whether clients may also come as they did before the listener was secured. */
+    /** Whether clients may still connect as they did before the listener was secured. */
     public boolean isTransition() {
         return isTransition;
     }
 
-    /** Whether nothing is answered before a client has signed in. */
+    /** Whether a client must authenticate before its requests are handled. */
     public boolean mustSignIn() {
         return protocol.hasPasswords() && !isTransition;
     }
 
-    /** Whether a client can sign in at all. */
+    /** Whether the listener supports SASL authentication at all. */
     public boolean canSignIn() {
         return protocol.hasPasswords() || nodes != null;
     }
 
-    /** Whether every client has proved who it is: by a password or by a certificate. */
+    /** Whether every client is authenticated, by password or by certificate. */
     public boolean knowsClients() {
         return !isTransition && settings.knowsClients(name);
     }
 
     /**
-     * Whether a client gets in that has not signed in.
-     *
-     * @param rules that hold at the moment
+     * Whether an unauthenticated client is admitted.
+     * @param rules the current access rules
      */
     public boolean isOpen(AccessRules rules) {
         return isTransition || !knowsClients() && rules.areOpenToStrangers();
     }
 
-    /** Who a client is before it has said so. */
+    /** The identity of a client that has not authenticated. */
     public Caller stranger(String host) {
         return isTransition ? new Caller(Principal.UNSIGNED, host) : Caller.anonymous(host);
     }
 
     /**
-     * What is left here of a caller's rights.
-     *
-     * @param rules what the caller may do by the cluster's rules
+     * Restricts a caller's permissions for this listener.
+     * @param rules the caller's permissions under the cluster's rules
      */
     public Access limit(Access rules, AccessSettings settings) {
         return limits.of(rules, settings);
     }
 
-    /** How users may sign in. */
+    /** The SASL mechanisms that are enabled for users. */
     public List<String> mechanisms() {
         return List.copyOf(mechanisms.keySet());
     }
 
-    /** Begins a sign-in; null when there is no such mechanism here. */
+    /** Starts an authentication. Returns null if the mechanism is not enabled here. */
     public @Nullable SaslSession begin(String mechanism) throws SaslException {
         if (mechanism.equals(NodeSecret.MECHANISM)) {
             return nodes == null ? null : nodes.begin();
@@ -164,9 +163,8 @@ public final class ListenerSecurity {
     }
 
     /**
-     * Whom the client's certificate names; null without one.
-     *
-     * @throws IOException when the rules have no name for it
+     * The principal of the client's certificate; null if there is no certificate.
+     * @throws IOException if no mapping rule matches it
      */
     public @Nullable Principal certified(SSLSession session) throws IOException {
         if (certificateNames == null) {
@@ -181,30 +179,31 @@ public final class ListenerSecurity {
     }
 
     /**
-     * Where credentials are checked. A token may wait for its issuer, so it gets its own thread.
+     * The executor for checking credentials. A token check may wait for its issuer, so it gets its
+     * own thread.
      */
     public Executor work(String mechanism) {
         return mechanism.equals(JwtValidator.MECHANISM) ? Thread::startVirtualThread : work;
     }
 
-    /** The users as they are now: their passwords may change while they are connected. */
+    /** The current users. Their passwords may change while they are connected. */
     public AccessImage users() {
         return users.get();
     }
 
-    /** How long a proof by that mechanism counts; 0 for as long as the client is connected. */
+    /** The maximum session lifetime for the mechanism; 0 for the lifetime of the connection. */
     public long sessionMsMax(String mechanism) {
         return mechanism.equals(NodeSecret.MECHANISM)
                 ? 0
                 : number(settings.get(name, mechanism, ListenerConfigs.CONNECTIONS_MAX_REAUTH_MS));
     }
 
-    /** How long a refusal waits, so that passwords cannot be tried quickly. */
+    /** The delay before a failed authentication is reported, which slows down password guessing. */
     public long failureDelayMs() {
         return number(settings.get(name, ListenerConfigs.FAILED_AUTHENTICATION_DELAY_MS));
     }
 
-    /** The largest request of a client that has not signed in. */
+    /** The maximum request size of an unauthenticated client. */
     public int strangersBytesMax() {
         return (int) number(settings.get(name, ListenerConfigs.SASL_SERVER_MAX_RECEIVE_SIZE));
     }

@@ -21,13 +21,13 @@ import org.apache.kafka.common.security.scram.internals.ScramSaslServer.ScramSas
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all nodes of a cluster know, and no one else: by it they prove to each other that they are
- * nodes. It is never sent (SCRAM), and has a mechanism to itself, so that no user can be taken for
- * a node. Any thread.
+ * The shared secret with which the nodes of a cluster authenticate to each other. It is never
+ * transmitted (SCRAM), and has its own mechanism so that no user can be mistaken for a node.
+ * Thread-safe.
  */
 public final class NodeSecret {
 
-    /** How nodes sign in; clients are not told of it. */
+    /** The SASL mechanism for nodes, which is not advertised to clients. */
     public static final String MECHANISM = "TAFFRAIL-NODE";
 
     private static final int CHARACTERS_MIN = 16;
@@ -35,7 +35,7 @@ public final class NodeSecret {
 
     private final String secret;
 
-    /** Made when the first node signs in, since most never need it. */
+    /** Created when the first node authenticates, because most processes never need it. */
     private @Nullable ScramCredential credential;
 
     NodeSecret(String secret) {
@@ -48,7 +48,7 @@ public final class NodeSecret {
     }
 
     /**
-     * @throws IllegalArgumentException when the file has none that is long enough
+     * @throws IllegalArgumentException if the file is unreadable or its secret is too short
      */
     public static NodeSecret read(Path file) {
         String remedy =
@@ -75,7 +75,7 @@ public final class NodeSecret {
         return new NodeSecret(text);
     }
 
-    /** For a client that says that it is a node. */
+    /** Starts the server side of the authentication of a client that claims to be a node. */
     SaslSession begin() throws SaslException {
         var server =
                 new ScramSaslServerFactory()
@@ -104,9 +104,8 @@ public final class NodeSecret {
     }
 
     /**
-     * For this node, at another one.
-     *
-     * @param node what the other one calls it, such as {@code broker-1}
+     * The client side, with which this node authenticates to another.
+     * @param node this node's name at the peer, such as {@code broker-1}
      */
     public SaslClient client(String node) throws SaslException {
         return new ScramSaslClientFactory()
@@ -129,7 +128,7 @@ public final class NodeSecret {
         }
     }
 
-    /** It does not belong into logs. */
+    /** Keeps the secret out of logs. */
     @Override
     public String toString() {
         return "the node secret";

@@ -28,14 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that a node's own file says of encryption and passwords, put together: what its listeners ask
- * for, and how it connects to others. Any thread.
+ * A node's encryption and authentication, as configured in its properties file: what its listeners
+ * require, and how it connects to other nodes. Thread-safe.
  */
 public final class NodeSecurity implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeSecurity.class);
 
-    /** A new certificate is noticed so soon. */
+    /** The interval at which the certificate files are checked for changes. */
     private static final int LOOK_S = 5;
 
     private static final int IDLE_S = 30;
@@ -52,7 +52,7 @@ public final class NodeSecurity implements AutoCloseable {
 
     /**
      * @param properties the settings in the node's properties file
-     * @param users as the metadata have them at the moment
+     * @param users supplies the users in the current metadata
      */
     public NodeSecurity(
             Map<String, String> properties,
@@ -81,7 +81,8 @@ public final class NodeSecurity implements AutoCloseable {
             LOG.warn(
                     "allow.everyone.if.no.acl.found has no effect: also set authorizer.class.name on this node");
         }
-        // Half, because a password takes milliseconds of a processor, and many may come at once.
+        // Only half of the cores, because a password check takes milliseconds of CPU time and many
+        // may arrive at once.
         this.work =
                 new ScheduledThreadPoolExecutor(
                         Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
@@ -103,10 +104,9 @@ public final class NodeSecurity implements AutoCloseable {
     }
 
     /**
-     * What a listener for clients asks for.
-     *
-     * @param name {@link Endpoint#KAFKA} for the one that nodes use among themselves
-     * @throws IllegalArgumentException when its settings cannot hold
+     * The security of a client listener.
+     * @param name {@link Endpoint#KAFKA} for the inter-node listener
+     * @throws IllegalArgumentException if its settings are invalid
      */
     public ListenerSecurity listener(String name) {
         return name.equals(Endpoint.KAFKA)
@@ -135,7 +135,7 @@ public final class NodeSecurity implements AutoCloseable {
         return enabled;
     }
 
-    /** As {@link #protections}, with that of a controller's own listener. */
+    /** Like {@link #protections}, plus the protection of the controller listener. */
     public List<String> controllerProtections() {
         List<String> enabled = protections();
         if (settings.knowsClients(settings.ofControllers())) {
@@ -247,7 +247,7 @@ public final class NodeSecurity implements AutoCloseable {
         return mechanisms;
     }
 
-    /** How to connect to the listener that nodes use among themselves. */
+    /** How to connect to the inter-node listener of brokers and gateways. */
     public PeerSecurity ofPeers() {
         return peers(settings.own());
     }
@@ -258,15 +258,14 @@ public final class NodeSecurity implements AutoCloseable {
     }
 
     /**
-     * For what controllers say among themselves; null when their listener is not encrypted either.
-     *
-     * @param hosts of all controllers, as they know each other
+     * The keys for traffic between controllers; null if the controller listener is not encrypted.
+     * @param hosts the hosts of all controllers, as they address each other
      */
     public @Nullable QuorumKeys ofQuorum(Collection<String> hosts) {
         return ofQuorum(() -> hosts);
     }
 
-    /** The same for hosts that change. */
+    /** The keys for traffic between controllers whose hosts may change. */
     public @Nullable QuorumKeys ofQuorum(Supplier<Collection<String>> hosts) {
         String listener = settings.ofControllers();
         return settings.protocol(listener).isEncrypted()

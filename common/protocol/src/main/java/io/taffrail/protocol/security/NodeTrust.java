@@ -3,17 +3,16 @@ package io.taffrail.protocol.security;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the nodes of a cluster know each other.
- *
- * @param ofCluster what all nodes know; null when nodes do not prove that they are nodes
- * @param ofProcess the same for a process that is a whole cluster, which needs none in a file; it
- *     counts where a listener asks for it
- * @param isTransition whether this node still takes others, and clients, that do not encrypt and
- *     sign in as its listeners ask: as long as a cluster changes over
+ * How the nodes of a cluster authenticate each other.
+ * @param ofCluster the secret that all nodes share; null if nodes do not authenticate
+ * @param ofProcess the secret of a process that runs a whole cluster and needs no secret file; used
+ * if the settings require node authentication
+ * @param isTransition whether this node still accepts nodes and clients without the encryption and
+ * authentication that its listeners require, while a cluster is being migrated
  */
 public record NodeTrust(
         @Nullable NodeSecret ofCluster, @Nullable NodeSecret ofProcess, boolean isTransition) {
 
-    /** As without settings. */
+    /** The default without any settings. */
     public static final NodeTrust NONE = new NodeTrust(null, null, false);
 }

@@ -18,8 +18,8 @@ import org.apache.kafka.common.security.scram.internals.ScramSaslServer.ScramSas
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the user that one client signs in as, for PLAIN and SCRAM. It remembers by which
- * credential the client was let in, so that its connection can end with that.
+ * Looks up the credentials of one authenticating client, for PLAIN and SCRAM. It remembers which
+ * credential matched, so that the connection can be closed when that credential changes.
  */
 final class PasswordLookup implements CallbackHandler {
 
@@ -44,8 +44,8 @@ final class PasswordLookup implements CallbackHandler {
     }
 
     /**
-     * @param mechanism PLAIN or one of SCRAM
-     * @param ofListener passwords by user that this listener alone takes, for PLAIN
+     * @param mechanism PLAIN or a SCRAM mechanism
+     * @param ofListener PLAIN passwords by user that only this listener accepts
      */
     static SaslSession begin(
             String mechanism,

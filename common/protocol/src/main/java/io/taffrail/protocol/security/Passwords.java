@@ -15,35 +15,35 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a password against what the metadata keep of it, and makes that. To tell a password from a
- * credential takes milliseconds on purpose, and HTTP sends it with every request, so a right one is
- * recognized for some minutes. Any thread.
+ * Creates SCRAM credentials and verifies passwords against them. Verification is deliberately slow
+ * (milliseconds), and HTTP clients send the password with every request, so a correct password is
+ * cached for a few minutes. Thread-safe.
  */
 public final class Passwords {
 
-    /** As {@code kafka-configs} does: what SCRAM asks for at least, and a client computes too. */
+    /** The SCRAM minimum, as in {@code kafka-configs}. Clients must compute the iterations too. */
     private static final int ITERATIONS = 4_096;
 
     private static final long REMEMBERED_MS = 300_000;
     private static final int REMEMBERED_MAX = 10_000;
 
-    /** For users that do not exist, so that they are refused as late as others. */
+    /** Checked for unknown users, so that rejecting them takes as long as a wrong password. */
     private static final ScramCredential NOBODYS =
             credential(ScramMechanism.SCRAM_SHA_256.mechanismName(), "nobody");
 
     private final Clock clock;
 
-    /** Half of the processors compute, so that guesses do not take them from everybody else. */
+    /** Limits hashing to half of the CPUs, so that password guessing cannot starve other work. */
     private final Semaphore places =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
     private final byte[] key = formatter(ScramMechanism.SCRAM_SHA_256).secureRandomBytes();
 
-    /** Right passwords by their credentials, the one that was used last at the end. */
+    /** Verified passwords by credential, with the most recently used last. */
     private final Map<ScramCredential, Remembered> right = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * @param mark of the password, made with a key that this process alone has
+     * @param mark an HMAC of the password, with a key that only this process has
      */
     private record Remembered(byte[] mark, long untilMs) {}
 
@@ -56,7 +56,7 @@ public final class Passwords {
         return matching(users, user, password).isPresent();
     }
 
-    /** The credential that the password is right for; a user can have one for each mechanism. */
+    /** The credential that the password matches. A user can have one for each mechanism. */
     Optional<ScramCredential> matching(AccessImage users, String user, String password) {
         Map<String, ScramCredential> credentials = users.credentials(user);
         if (credentials.isEmpty() || password.isEmpty()) {
@@ -81,10 +81,9 @@ public final class Passwords {
     }
 
     /**
-     * What to keep of a new password.
-     *
+     * Derives the credential to store for a new password.
      * @param mechanism {@code SCRAM-SHA-256} or {@code SCRAM-SHA-512}
-     * @throws IllegalArgumentException for another mechanism or no password
+     * @throws IllegalArgumentException for another mechanism or an empty password
      */
     public static ScramCredential credential(String mechanism, String password) {
         if (!ScramMechanism.isScram(mechanism)) {
@@ -106,7 +105,7 @@ public final class Passwords {
                 made.iterations());
     }
 
-    /** In a time that does not tell how much of it is right. */
+    /** Compares in constant time. */
     static boolean areSame(@Nullable String known, String given) {
         return known != null
                 && MessageDigest.isEqual(

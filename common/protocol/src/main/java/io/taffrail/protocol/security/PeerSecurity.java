@@ -6,10 +6,10 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** How this node connects to a listener of others: encrypted or not, and as whom. Any thread. */
+/** The encryption and authentication with which this node connects to other nodes. Thread-safe. */
 public final class PeerSecurity {
 
-    /** In plain text, as no one. */
+    /** Plaintext without authentication. */
     public static final PeerSecurity NONE = new PeerSecurity(null, null, false);
 
     private final @Nullable TlsKeys keys;
@@ -22,22 +22,25 @@ public final class PeerSecurity {
         this.isTransition = isTransition;
     }
 
-    /** For one connection; null where it is not encrypted. */
+    /** Creates the TLS handler for one connection; null for plaintext. */
     public @Nullable SslHandler encrypting(String host, int port) {
-        // On the connection's own loop, since there are few connections to nodes.
+        // The handshake runs on the connection's event loop, because there are few connections to
+        // nodes.
         return keys == null ? null : keys.ofClient(host, port, ImmediateExecutor.INSTANCE);
     }
 
     /**
-     * The proof that this is a node; null where no one asks for one.
-     *
-     * @param node what the other one is to call it
+     * The SASL client that authenticates this node; null if nodes do not authenticate.
+     * @param node this node's name at the peer
      */
     public @Nullable SaslClient signIn(String node) throws SaslException {
         return secret == null ? null : secret.client(node);
     }
 
-    /** Whether the other one may be a node that was not changed over yet, and knows neither. */
+    /**
+     * Whether the peer may be a node that has not been migrated yet and uses neither TLS nor
+     * authentication.
+     */
     public boolean isTransition() {
         return isTransition;
     }

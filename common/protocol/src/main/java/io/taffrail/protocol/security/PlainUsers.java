@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The users in Kafka's configuration of PLAIN: in a listener's settings, or else in the section
- * KafkaServer of the file that Java is told of (JAAS).
+ * The users in Kafka's JAAS configuration for PLAIN: from the listener's settings, or else from the
+ * KafkaServer section of the JVM's JAAS file.
  */
 final class PlainUsers {
 
     private static final Logger LOG = LoggerFactory.getLogger(PlainUsers.class);
 
-    /** The option of the JVM that Kafka's images take in KAFKA_OPTS. */
+    /** The JVM option that Kafka's container images accept in KAFKA_OPTS. */
     private static final String FILE = "java.security.auth.login.config";
 
     private static final String USER = "user_";
@@ -30,9 +30,8 @@ final class PlainUsers {
     private PlainUsers() {}
 
     /**
-     * Their passwords by their names.
-     *
-     * @throws IllegalArgumentException when the settings cannot be read
+     * The passwords by user name.
+     * @throws IllegalArgumentException if the settings cannot be parsed
      */
     static Map<String, String> of(ListenerSettings settings, String listener) {
         String text =
@@ -44,7 +43,7 @@ final class PlainUsers {
         try {
             return users(listener, text.isBlank() ? null : text);
         } catch (RuntimeException e) {
-            // Its text has passwords in it, so that it is not repeated.
+            // The exception's message may contain passwords, so it is not reported.
             if (text.isBlank()) {
                 LOG.warn(
                         "{} ({}) adds no users to listener {}: it has no readable KafkaServer section; add one with"
@@ -63,7 +62,7 @@ final class PlainUsers {
     }
 
     /**
-     * @param text null for what is in the file
+     * @param text the JAAS configuration, or null to read the file
      */
     private static Map<String, String> users(String listener, @Nullable String text) {
         Map<String, Object> given =

@@ -24,9 +24,10 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates of a controller for what controllers say among themselves. The library that
- * carries it makes TLS by itself and asks here at each connection, so that it sees new files too.
- * Users may have certificates of the same issuer: a controller's names the host of one. Any thread.
+ * A controller's key and trust managers for traffic between controllers. The transport library sets
+ * up TLS itself and calls them for each connection, so it picks up reloaded files. Users may have
+ * certificates from the same CA, so a controller's certificate must name a controller host.
+ * Thread-safe.
  */
 public final class QuorumKeys {
 
@@ -41,7 +42,7 @@ public final class QuorumKeys {
             TlsKeys.Stores stores, X509ExtendedKeyManager own, X509ExtendedTrustManager trusted) {}
 
     /**
-     * @param hosts of all controllers, as they know each other
+     * @param hosts the hosts of all controllers, as they address each other
      * @param isTransition whether some of them may not encrypt yet
      */
     QuorumKeys(TlsKeys keys, Supplier<Collection<String>> hosts, boolean isTransition) {

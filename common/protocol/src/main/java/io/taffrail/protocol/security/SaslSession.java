@@ -6,8 +6,8 @@ import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 
 /**
- * One client on its way through a mechanism: tokens go back and forth until it has proved who it
- * is, or not. One step after the other, each on any thread, since some take milliseconds.
+ * The server side of one client's SASL exchange, in which tokens are exchanged until authentication
+ * succeeds or fails. Steps run one at a time, but on any thread, because some take milliseconds.
  */
 public final class SaslSession {
 
@@ -15,16 +15,16 @@ public final class SaslSession {
     private final SaslServer server;
     private final Supplier<SignedIn> conclusion;
 
-    /** What follows from a token of the client. */
+    /** The result of evaluating a client's token. */
     public sealed interface Step {}
 
-    /** The client has to answer this. */
+    /** A challenge to which the client must respond. */
     public record GoesOn(byte[] token) implements Step {}
 
     public record Done(byte[] token, SignedIn who) implements Step {}
 
     /**
-     * @param message for the client, in Kafka's words; it does not tell whether the user exists
+     * @param message for the client, worded as in Kafka; it does not reveal whether the user exists
      */
     public record Refused(String message) implements Step {}
 
@@ -43,7 +43,7 @@ public final class SaslSession {
     }
 
     /**
-     * @param conclusion asked once, when the server is convinced
+     * @param conclusion called once, when authentication succeeds
      */
     SaslSession(String mechanism, SaslServer server, Supplier<SignedIn> conclusion) {
         this.mechanism = mechanism;

@@ -6,10 +6,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Who a client has proved to be.
- *
- * @param untilMs when the proof ends by itself, as that of a token does; {@link #NEVER} for others
- * @param holds whether it still counts for these users: a password may have been changed since
+ * A client's authenticated identity.
+ * @param untilMs when the authentication expires, as that of a token does; otherwise {@link #NEVER}
+ * @param holds whether it is still valid for the given users, because a password may have changed
  */
 public record SignedIn(
         Principal principal, long untilMs, Predicate<AccessImage> holds, Set<String> groups) {

@@ -54,7 +54,7 @@ final class SignedTokens implements AuthenticateCallbackHandler {
     @Override
     public void configure(
             Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> modules) {
-        // All is known at the construction.
+        // The constructor receives all configuration.
     }
 
     @Override

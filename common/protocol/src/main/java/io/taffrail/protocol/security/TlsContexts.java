@@ -23,12 +23,12 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes TLS of certificates and Kafka's settings. BoringSSL does the work where it is there, since
- * Java takes twice the time for the same records, and Java does it elsewhere.
+ * Builds TLS contexts from certificates and Kafka's settings. It uses BoringSSL where available,
+ * because the JDK's provider takes twice as long for the same records, and the JDK's otherwise.
  */
 final class TlsContexts {
 
-    /** Of the keys that BoringSSL takes. */
+    /** The key algorithms for which BoringSSL is used. */
     private static final Set<String> COMMON_KEYS = Set.of("RSA", "EC");
 
     private TlsContexts() {}
@@ -49,7 +49,7 @@ final class TlsContexts {
         return common(builder, typed, stores).build();
     }
 
-    /** The same for connections to others. */
+    /** The context for outgoing connections. */
     static SslContext ofClient(Map<String, Object> typed, TlsKeys.Stores stores)
             throws GeneralSecurityException, SSLException {
         var builder = SslContextBuilder.forClient();
@@ -86,7 +86,7 @@ final class TlsContexts {
         KeyManagerFactory plain =
                 KeyManagerFactory.getInstance(
                         String.valueOf(typed.get(SslConfigs.SSL_KEYMANAGER_ALGORITHM_CONFIG)));
-        // Else every connection would bring the key into the other library's form again.
+        // Without the cache, every connection would convert the key to the native format again.
         KeyManagerFactory factory =
                 isBoring(typed, stores) ? new OpenSslCachingX509KeyManagerFactory(plain) : plain;
         factory.init(own, stores.password());

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates of one listener, or of what connects to others, as their files have them now.
- * Who is connected already keeps the ones from before. Any thread.
+ * The certificates of one listener, or of outgoing connections, reloaded when their files change.
+ * Established connections keep their old certificates. Thread-safe.
  */
 final class TlsKeys {
 
@@ -43,24 +43,23 @@ final class TlsKeys {
     /** Only {@link #refresh} reads and writes it. */
     private List<Stamp> read;
 
-    /** What was read last. */
+    /** The most recently loaded context and stores. */
     private record Opened(SslContext context, Stores stores) {}
 
     /**
-     * The same for a library that makes TLS by itself.
-     *
-     * @param own null when there is none
-     * @param trusted null for those that Java trusts
+     * The key stores, for a library that sets up TLS itself.
+     * @param own null if there is no key store
+     * @param trusted null for the JVM's default trust store
      */
     record Stores(@Nullable KeyStore own, char @Nullable [] password, @Nullable KeyStore trusted) {}
 
-    /** What changes when a file is replaced; of a file that is not there, nothing is known. */
+    /** The attributes that change when a file is replaced; empty for a missing file. */
     private record Stamp(@Nullable FileTime modified, long bytes, @Nullable Object key) {}
 
     /**
-     * @param owner whose they are, as messages name it
-     * @param settings those in Kafka's names that begin with {@code ssl.}
-     * @throws IllegalArgumentException when the files cannot be used
+     * @param owner the name of their user, for messages
+     * @param settings Kafka's settings that begin with {@code ssl.}
+     * @throws IllegalArgumentException if the files cannot be used
      */
     private TlsKeys(String owner, Map<String, String> settings, boolean isOfServer) {
         this.owner = owner;
@@ -88,22 +87,22 @@ final class TlsKeys {
     }
 
     /**
-     * @param settings of the node's own listener, whose certificate it shows to others too
+     * @param settings those of the node's own listener, whose certificate is also its client
+     * certificate
      */
     static TlsKeys ofClient(Map<String, String> settings) {
         return new TlsKeys("the connection to other nodes", settings, false);
     }
 
     /**
-     * For one connection of the listener.
-     *
-     * @param work where keys are agreed upon, which takes milliseconds
+     * Creates the handler for one accepted connection.
+     * @param work runs the key exchange, which takes milliseconds
      */
     SslHandler ofServer(Executor work) {
         return opened.context().newHandler(ByteBufAllocator.DEFAULT, work);
     }
 
-    /** The same for a connection to others. */
+    /** Creates the handler for one outgoing connection. */
     SslHandler ofClient(String host, int port, Executor work) {
         return opened.context().newHandler(ByteBufAllocator.DEFAULT, host, port, work);
     }
@@ -112,13 +111,16 @@ final class TlsKeys {
         return opened.stores();
     }
 
-    /** Whose certificate is shown now, and until when it counts. */
+    /** The subject and expiry date of the current certificate. */
     String subject() {
         KeyStore own = stores().own();
         return own == null ? "none" : Certificates.describe(own);
     }
 
-    /** Takes over files that have changed, if they can be used. Reads them, so not on a loop. */
+    /**
+     * Reloads the files if they have changed and are usable. It blocks, so do not call it on an
+     * event loop.
+     */
     synchronized void refresh() {
         List<Stamp> now = stamps();
         if (now.equals(read)) {
@@ -148,7 +150,7 @@ final class TlsKeys {
             Certificates.check(own, password);
         }
         if (!isOfServer && own != null && files.truststore() == null) {
-            // Nodes have certificates of one issuer, and Java knows only those of the internet.
+            // Trust the node's own chain: all nodes share a CA, and the JVM trusts only public CAs.
             typed.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, DefaultSslEngineFactory.PEM_TYPE);
             typed.put(
                     SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG,
@@ -209,7 +211,7 @@ final class TlsKeys {
     }
 
     /**
-     * What all that was thrown says, once each: the file is in one message, the reason in another.
+     * Joins the distinct messages of all causes, because one names the file and another the reason.
      */
     private static String reason(Throwable failure) {
         var words = new LinkedHashSet<String>();

@@ -9,18 +9,17 @@ import io.taffrail.kernel.access.ResourceKind;
 import java.util.Set;
 
 /**
- * What a listener leaves of the rights of its users, once nodes prove that they are nodes.
- *
- * @param areNodesKnown whether they do; until then a user could be one
- * @param isOfControllers whether it is for nodes and super users alone
- * @param superUsers those of the node's own file, which count without an authorizer too
+ * Restricts users' permissions on a listener once nodes authenticate.
+ * @param areNodesKnown whether nodes authenticate; otherwise any user could be a node
+ * @param isOfControllers whether the listener is only for nodes and super users
+ * @param superUsers those in the node's properties file, which apply even without an authorizer
  */
 record UserLimits(boolean areNodesKnown, boolean isOfControllers, Set<Principal> superUsers) {
 
     static final UserLimits NONE = new UserLimits(false, false, Set.of());
 
     /**
-     * @param rules what the caller may do by the cluster's rules
+     * @param rules the caller's permissions under the cluster's rules
      */
     Access of(Access rules, AccessSettings settings) {
         Caller caller = rules.caller();
@@ -35,7 +34,7 @@ record UserLimits(boolean areNodesKnown, boolean isOfControllers, Set<Principal>
         if (isOfControllers) {
             return new Nothing(caller);
         }
-        // An ACL may give a user the right of a node, and nothing else does.
+        // Only an explicit ACL gives a user CLUSTER_ACTION.
         return settings.areAclsOn()
                         && rules.isGranted(
                                 Operation.CLUSTER_ACTION,

@@ -1,6 +1,6 @@
 /**
- * Who may connect to a listener, and how a node proves to others that it is one. The cryptography
- * is that of the JDK and of kafka-clients. Any thread.
+ * TLS and authentication, for the clients of a listener and between nodes. The cryptography comes
+ * from the JDK and kafka-clients. Thread-safe.
  */
 @NullMarked
 package io.taffrail.protocol.security;

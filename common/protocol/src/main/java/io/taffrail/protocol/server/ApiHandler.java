@@ -5,18 +5,17 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
 
 /**
- * Answers one API. A handler runs on the connection's event loop, so it never blocks: work that
- * waits goes to a loop or a future, and {@link Exchange#respond} may be called from any thread.
+ * Handles one API. A handler runs on the connection's event loop and must not block: it passes slow
+ * work to a loop or a future, and may call {@link Exchange#respond} from any thread.
  */
 public interface ApiHandler {
 
-    /** The key and versions that this handler answers in full. */
+    /** The API key and the versions that this handler fully supports. */
     ApiRange range();
 
     /**
-     * Reads a request, after its header.
-     *
-     * @throws RuntimeException when the bytes are none of that version
+     * Reads the request body that follows the header.
+     * @throws RuntimeException if the bytes are not a valid request of that version
      */
     default ApiMessage read(Api api, Readable in, short version) {
         ApiMessage request = api.newRequest().get();
@@ -24,6 +23,6 @@ public interface ApiHandler {
         return request;
     }
 
-    /** Called once per request; must lead to exactly one answer of the exchange. */
+    /** Called once per request. The exchange must be completed exactly once. */
     void handle(Exchange exchange);
 }

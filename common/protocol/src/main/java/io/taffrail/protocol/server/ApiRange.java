@@ -4,8 +4,7 @@ import io.taffrail.protocol.wire.ApiCatalog;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Which versions of an API a handler answers; what is stated here is what clients are told.
- *
+ * The versions of an API that a handler supports, as advertised to clients.
  * @param min inclusive
  * @param max inclusive
  */
@@ -19,7 +18,7 @@ public record ApiRange(short key, short min, short max) {
         return ours(ApiCatalog.FOLLOW_METADATA);
     }
 
-    /** One of our own messages, which have one version. */
+    /** The range of a Taffrail API, which has a single version. */
     public static ApiRange ours(short key) {
         return new ApiRange(key, (short) 0, (short) 0);
     }

@@ -8,7 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of handlers of one listener. Where several roles share it, the first one given wins.
+ * The handlers of one listener. If several roles share the listener, the first handler for an API
+ * wins.
  */
 public final class ApiRouter {
 
@@ -26,7 +27,7 @@ public final class ApiRouter {
         return handlers.get(key);
     }
 
-    /** What this listener answers, by key. */
+    /** The APIs that this listener supports, ordered by key. */
     public List<ApiRange> ranges() {
         return handlers.values().stream()
                 .map(ApiHandler::range)

@@ -13,8 +13,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ApiVersions 0–4 (KIP-35, KIP-511, KIP-584). Tells what the listener answers, so it lives next to
- * the router, whose table is the answer.
+ * ApiVersions 0–4 (KIP-35, KIP-511, KIP-584). It is in this package because its response lists the
+ * router's handlers.
  */
 public final class ApiVersionsHandler implements ApiHandler {
 
@@ -24,7 +24,7 @@ public final class ApiVersionsHandler implements ApiHandler {
     private final Supplier<Features> features;
 
     /**
-     * @param finalizedEpoch grows with every change of a level; -1 when none is known
+     * @param finalizedEpoch increases with every change of a level; -1 if unknown
      */
     public record Features(long finalizedEpoch, List<Level> levels) {
 
@@ -35,12 +35,12 @@ public final class ApiVersionsHandler implements ApiHandler {
         /** Each transaction has an epoch of its own (KIP-890). */
         private static final short WITH_AN_EPOCH_EACH = 2;
 
-        /** A feature with the levels that this build supports and the one that is in force. */
+        /** A feature with the levels that this build supports and its finalized level. */
         public record Level(String name, short min, short max, short finalized) {}
 
         /**
-         * The levels of the rules: what this build supports, and where the cluster is. Kafka's
-         * transaction.version and share.version follow from them.
+         * The rules levels that this build supports, and the cluster's current level. Kafka's
+         * transaction.version and share.version are derived from it.
          */
         public static Features of(MetadataImage image) {
             RulesLevels supported = RulesLevels.SUPPORTED;

@@ -36,18 +36,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client. Requests take effect and get their responses in the order in which they arrived.
- * Reading stops before a request that cannot run yet, so a client that pipelines without end waits
- * on its own socket.
+ * One client connection. Requests take effect and get their responses in arrival order. Reading
+ * stops before a request that cannot run yet, so a client that pipelines without limit blocks on
+ * its own socket.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    // Connected and not accepted yet: longer, when all of the process is held.
+    // The assumed maximum time between connect and accept. It is longer if the whole process is
+    // paused.
     private static final long ACCEPT_NS_MAX = 1_000_000_000;
 
-    /** Unsent responses at which requests that may be pipelined are no longer read. */
+    /** The size of unsent responses at which pipelined requests are no longer read. */
     private static final int BACKLOG_BYTES_MAX = 256 * 1024;
 
     private final Channel channel;
@@ -68,7 +69,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private int unansweredBytes;
     private PeerName name = PeerName.UNKNOWN;
 
-    /** Until a connection beyond the limits for clients has proved to be a node's. */
+    /** Set until a connection beyond the client limits proves that it belongs to a node. */
     private NodeRoom.@Nullable Candidate candidate;
 
     private boolean refused;
@@ -255,13 +256,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return List.copyOf(unanswered);
     }
 
-    /** Closes the connection; the reason was told, or is none of our business. On the loop. */
+    /**
+     * Closes the connection without logging, because the reason is already reported or irrelevant.
+     * Runs on the event loop.
+     */
     void end() {
         refused = true;
         channel.close();
     }
 
-    /** Closes the connection with one line in the log. Any thread. */
+    /** Closes the connection and logs the reason. Any thread. */
     void refuse(@Nullable String why) {
         onLoop(() -> {
             if (!refused) {
@@ -274,8 +278,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Runs it on the event loop, at once when this is it. No client waits for an answer once the
-     * listener has closed; as an exception, the refusal would look like a bug of the handler.
+     * Runs the task on the event loop, immediately if called there. If the listener has closed, the
+     * task is dropped: no client is waiting, and an exception would look like a bug in the handler.
      */
     void onLoop(Runnable task) {
         if (executor().inEventLoop()) {
@@ -289,7 +293,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Sends what can be sent: an answer is there, or room for one. On the event loop. */
+    /**
+     * Sends the responses that are ready. Called on the event loop when a response or room for one
+     * becomes available.
+     */
     void onAnswered() {
         writeAnswers();
         outbound.flush();
@@ -354,24 +361,24 @@ final class Connection extends ChannelInboundHandlerAdapter {
         heldBytes.add(-exchange.frameBytes());
     }
 
-    /** Cuts what comes in into requests. */
+    /** The decoder that splits the input into requests. */
     FrameReader frames() {
         return frames;
     }
 
-    /** The client has signed in, and may send requests of any kind and length. */
+    /** Lifts the size limit for unauthenticated clients, once the client has authenticated. */
     void takeAll() {
         frames.bound(RequestParser.HEADER_BYTES_MIN, config.requestBytesMax());
     }
 
-    /** Sends a frame that has neither header nor request. On the event loop. */
+    /** Sends a raw frame without a header. Runs on the event loop. */
     void sendBare(byte[] bytes) {
         ByteBuf length = channel.alloc().buffer(Integer.BYTES).writeInt(bytes.length);
         channel.write(length, channel.voidPromise());
         channel.writeAndFlush(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
     }
 
-    /** Runs it on the event loop, if the connection is still open now. Any thread. */
+    /** Schedules the task on the event loop, if the connection is still open. Any thread. */
     void later(Runnable task, long ms) {
         if (channel.isActive()) {
             onLoop(() -> channel.eventLoop().schedule(task, ms, TimeUnit.MILLISECONDS));
@@ -392,7 +399,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return channel.eventLoop();
     }
 
-    /** What is read from now on was not sent before that. On the event loop. */
+    /**
+     * The earliest time at which any request read from now on can have been sent. On the event
+     * loop.
+     */
     long sentAfterNs() {
         return sentAfterNs;
     }

@@ -8,8 +8,8 @@ import io.taffrail.protocol.security.ListenerSecurity;
 import java.util.function.Supplier;
 
 /**
- * Who is at the other end of a connection, and what the present rules allow there. Written on the
- * connection's event loop; any thread may read.
+ * A connection's caller and its permissions under the current rules. Written on the connection's
+ * event loop; any thread may read.
  */
 final class ConnectionAccess {
 
@@ -18,7 +18,7 @@ final class ConnectionAccess {
     private volatile Caller caller;
     private volatile Judged judged;
 
-    /** What follows for the caller from those rules. */
+    /** The caller's permissions, cached for those rules. */
     private record Judged(AccessRules rules, Caller caller, Access access) {}
 
     ConnectionAccess(Supplier<AccessRules> rules, ListenerSecurity listener, Caller caller) {
@@ -28,7 +28,7 @@ final class ConnectionAccess {
         this.judged = judge(rules.get(), caller);
     }
 
-    /** The client has proved who it is. */
+    /** Sets the caller once the client has authenticated. */
     void become(Caller known) {
         caller = known;
     }

@@ -12,18 +12,18 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Envelope 0 (KIP-590): what a node sends on for a client, under the client's name. The node has
- * asked whether the client may do it; here the name is for the history.
+ * Envelope 0 (KIP-590): a request that a node forwards on behalf of a client. The node has already
+ * authorized it, so the client's identity is used only for the history.
  */
 public final class EnvelopeHandler implements ApiHandler {
 
     private final RequestParser parser;
 
     /**
-     * @param router has the handlers of what may be in an envelope
+     * @param router the handlers for the requests that an envelope may contain
      */
     public EnvelopeHandler(ApiRouter router) {
-        // The frame around it has been measured.
+        // The size of the enclosing frame has already been checked.
         this.parser = new RequestParser(router, Integer.MAX_VALUE);
     }
 
@@ -72,8 +72,8 @@ public final class EnvelopeHandler implements ApiHandler {
     }
 
     /**
-     * Names are taken from nodes alone. Where nodes do not sign in, they cannot be told from others
-     * who do not.
+     * Only nodes may forward an identity. If nodes do not authenticate, they cannot be
+     * distinguished from other anonymous callers.
      */
     private static boolean isOfNode(Access access) {
         Caller caller = access.caller();

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request and the place for its answer. The request's record bytes are slices of {@link
- * #frame()}: code that needs them after the answer must retain the frame.
+ * One request and its pending response. The request's record bytes are slices of {@link #frame()},
+ * so code that needs them after the response must retain the frame.
  */
 public final class Exchange {
 
@@ -40,7 +40,10 @@ public final class Exchange {
     private final long sentAfterNs;
     private final @Nullable Consumer<@Nullable ApiMessage> taker;
 
-    /** What the client may do whose request a node has sent on; null for one of the connection. */
+    /**
+     * The client's permissions if a node forwarded the request; null for the connection's own
+     * request.
+     */
     private final @Nullable Access ofClient;
 
     private final AtomicBoolean answered = new AtomicBoolean();
@@ -52,7 +55,7 @@ public final class Exchange {
     private volatile boolean done;
     private @Nullable ApiMessage response;
 
-    /** One for an exchange and all that it is translated to. */
+    /** State shared by an exchange and all its translations. */
     private static final class Shared {
         final Intake.Leases leases;
         volatile boolean isLast;
@@ -119,11 +122,10 @@ public final class Exchange {
     }
 
     /**
-     * The same exchange in another version. It may be made more than once, as long as this one is
-     * not answered.
-     *
-     * @param taker gets the answer, or null for {@link #respondNothing}, on the event loop, and
-     *     answers this exchange by it
+     * A view of this exchange in another version. It may be created repeatedly until this exchange
+     * is complete.
+     * @param taker receives the response on the event loop, or null for {@link #respondNothing},
+     * and uses it to complete this exchange
      */
     public Exchange translated(
             short toVersion, ApiMessage toRequest, Consumer<@Nullable ApiMessage> taker) {
@@ -142,10 +144,9 @@ public final class Exchange {
     }
 
     /**
-     * The exchange that this one has in an envelope.
-     *
-     * @param caller may do what it asks for: the node that sends it has asked
-     * @param taker gets the answer, as in {@link #translated}
+     * The exchange for the request inside this envelope.
+     * @param caller gets all permissions, because the forwarding node has authorized the request
+     * @param taker receives the response, as in {@link #translated}
      */
     Exchange opened(
             RequestParser.Parsed inside, Caller caller, Consumer<@Nullable ApiMessage> taker) {
@@ -163,7 +164,7 @@ public final class Exchange {
                 shared);
     }
 
-    /** The request, as the class that the handler's key stands for. */
+    /** The request, cast to the class of the handler's API. */
     public <T extends ApiMessage> T request(Class<T> type) {
         return type.cast(request);
     }
@@ -181,19 +182,19 @@ public final class Exchange {
     }
 
     /**
-     * What the sender may do now. For a request that waits it is to be asked for again, since
-     * rights are withdrawn meanwhile.
+     * The caller's current permissions. A request that waits must call this again, because
+     * permissions may be revoked in the meantime.
      */
     public Access access() {
         return ofClient == null ? connection.access().now() : ofClient;
     }
 
-    /** Who is to be named when another node is asked for what this request needs. */
+    /** The identity to forward when this request causes a request to another node. */
     public Requester requester() {
         return new Requester(access().caller(), clientId());
     }
 
-    /** How far the sender is in saying who it is. */
+    /** The connection's authentication state. */
     SignIn signIn() {
         return connection.signIn();
     }
@@ -207,7 +208,7 @@ public final class Exchange {
         return connection.local();
     }
 
-    /** The name of the listener that the client came in by (KIP-103). */
+    /** The name of the listener that the client connected to (KIP-103). */
     public String listener() {
         return connection.listener();
     }
@@ -274,14 +275,14 @@ public final class Exchange {
     }
 
     /**
-     * The request was not sent before that, by the monotonic clock, whatever it met on its way: its
-     * client had an answer of this node by then, or has only just connected.
+     * The earliest time, on the monotonic clock, at which the request can have been sent, however
+     * long it was delayed: when the client connected, or when this node first responded to it.
      */
     public long sentAfterNs() {
         return sentAfterNs;
     }
 
-    /** Whether the client is still there to read an answer. */
+    /** Whether the client is still connected. */
     public boolean isConnected() {
         return connection.isActive();
     }
@@ -291,7 +292,10 @@ public final class Exchange {
         connection.onClose(action);
     }
 
-    /** Sees the response on the thread that gives it, even if the client has disconnected. */
+    /**
+     * Sets an observer that receives the response on the responding thread, even if the client has
+     * disconnected.
+     */
     public void onResponse(Consumer<ApiMessage> responseObserver) {
         observer = responseObserver;
     }
@@ -334,31 +338,30 @@ public final class Exchange {
         return connection.isShortOfResponseMemory();
     }
 
-    /** Answers; the response leaves when all earlier requests of the connection have theirs. */
+    /** Sets the response. It is sent after those of all earlier requests on the connection. */
     public void respond(ApiMessage answer) {
         finish(answer);
     }
 
-    /** Ends the request without an answer, as acks=0 wants it. */
+    /** Completes the request without a response, as for acks=0. */
     public void respondNothing() {
         finish(null);
     }
 
     /**
-     * Answers, and closes the connection when the answer has left; what the client has sent since
-     * is not read.
+     * Responds, and closes the connection once the response is sent. Later requests are not read.
      */
     public void respondLast(ApiMessage answer) {
         shared.isLast = true;
         finish(answer);
     }
 
-    /** The sender has asked for more than it may. Any thread. */
+    /** Records that the request was denied in whole or in part. Any thread. */
     public void noteLack() {
         connection.signIn().onLack(api);
     }
 
-    /** Reads nothing more of the client for that time, unless a node is between it and here. */
+    /** Mutes the connection for that time, unless the request was forwarded by a node. */
     public void pauseReading(long ms) {
         if (ms > 0 && ofClient == null) {
             connection.onLoop(() -> connection.pause().begin(ms));
@@ -366,8 +369,8 @@ public final class Exchange {
     }
 
     /**
-     * Does work of this request. A failure closes the connection: unanswered, the client would wait
-     * for its whole timeout. On the event loop.
+     * Runs work for this request on the event loop. A failure closes the connection, because the
+     * client would otherwise wait for its whole timeout.
      */
     public void attempt(Runnable work) {
         RequestQuota quota = shared.quota;
@@ -397,14 +400,17 @@ public final class Exchange {
         return rejection;
     }
 
-    /** Closes the connection: the request cannot be answered in a way the client understands. */
+    /**
+     * Closes the connection, for a request that has no error response that the client would
+     * understand.
+     */
     public void refuse(String why) {
         connection.refuse(why);
     }
 
     private void finish(@Nullable ApiMessage answer) {
         if (!answered.compareAndSet(false, true)) {
-            // A timeout and a completion may race; the first one counts.
+            // A timeout and a completion may race; the first one wins.
             return;
         }
         Consumer<ApiMessage> seeing = observer;

@@ -98,7 +98,7 @@ final class FrameMemory {
         return true;
     }
 
-    /** Passes on the reservation of the complete frame. */
+    /** Transfers the reservation of the complete frame to the caller. */
     Lease handOver() {
         Lease whole = Objects.requireNonNull(lease);
         lease = null;
@@ -131,7 +131,7 @@ final class FrameMemory {
                 || partial.freeBytes() < partial.bytesMax() / PARTIAL_DIVISOR;
     }
 
-    /** The frame is not handled. */
+    /** Releases all memory of a frame that will not be handled. */
     void release() {
         isArriving = false;
         wholeLengths.cancel();

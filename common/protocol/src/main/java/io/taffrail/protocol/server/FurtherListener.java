@@ -10,16 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A listener beside the one that nodes use among themselves, for clients that know the node by
- * another name (KIP-103): from outside of a container's network, a broker is not where its
- * neighbours find it. Clients of this listener are told the addresses that all nodes advertise for
- * it.
- *
+ * A listener in addition to the inter-node listener, for clients that reach the node by another
+ * name (KIP-103), such as from outside a container network. Its clients are given the addresses
+ * that all nodes advertise for this listener.
  * @param name the same on every node, such as {@code HOST}
  * @param host the address to listen on
- * @param port the port to listen on; 0 takes a free one
- * @param advertisedHost where clients find it
- * @param advertisedPort where clients find it; 0 for the port that it listens on
+ * @param port the port to listen on; 0 picks a free one
+ * @param advertisedHost the host that clients connect to
+ * @param advertisedPort the port that clients connect to; 0 for the bound port
  */
 public record FurtherListener(
         String name, String host, int port, String advertisedHost, int advertisedPort) {
@@ -36,12 +34,12 @@ public record FurtherListener(
     }
 
     /**
-     * Reads what was set in the words of Kafka's {@code listeners} and {@code
-     * advertised.listeners}.
-     *
+     * Parses values in the format of Kafka's {@code listeners} and {@code advertised.listeners}.
      * @param listeners each as {@code NAME://host:port}
-     * @param advertised the same, for those that are found elsewhere than they listen
-     * @throws IllegalArgumentException when one cannot be read, or has no counterpart
+     * @param advertised in the same format, for listeners whose advertised address differs from the
+     * bound one
+     * @throws IllegalArgumentException if an entry is malformed, or an advertised name is not a
+     * listener
      */
     public static List<FurtherListener> parse(List<String> listeners, List<String> advertised) {
         Map<String, Endpoint> told = new LinkedHashMap<>();
@@ -77,9 +75,8 @@ public record FurtherListener(
     }
 
     /**
-     * What is told to clients must lead to one node.
-     *
-     * @throws IllegalArgumentException when the host stands for every address of a machine
+     * An advertised address must identify one node.
+     * @throws IllegalArgumentException if the host is a wildcard address
      */
     public static void requireReachable(String what, String advertisedHost) {
         boolean isAny = advertisedHost.equals("0.0.0.0") || advertisedHost.equals("::");
@@ -91,7 +88,7 @@ public record FurtherListener(
         }
     }
 
-    /** What to register once it listens. */
+    /** The endpoint to register once the listener is bound. */
     public Endpoint endpoint(int boundPort) {
         return new Endpoint(name, advertisedHost, advertisedPort == 0 ? boundPort : advertisedPort);
     }

@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Intake implements FrameReader.Gate {
 
-    /** The size of reads while stopped connections hold all socket buffers. */
+    /** The read size while stopped connections have exhausted the pool for socket buffers. */
     private static final int SHORT_READ_BYTES = 2 * 1024;
 
     /** One request may use this fraction of the heap, and then runs alone. */
     private static final int REQUEST_HEAP_DIVISOR = 4;
 
-    /** Disconnected clients may leave input of this many times the pool for socket buffers. */
+    /**
+     * The unread input of disconnected clients may total this multiple of the pool for socket
+     * buffers.
+     */
     private static final int LEFT_INPUT_FACTOR = 4;
 
     private final Connection connection;
@@ -136,7 +139,7 @@ final class Intake implements FrameReader.Gate {
         dispatch(frame);
     }
 
-    /** Something that stopped this connection may have changed. */
+    /** Retries after a change in whatever stopped this connection. */
     void resume() {
         ByteBuf frame = held;
         if (frame != null && !awaitsResponseRoom && !heap.isWaiting()) {

@@ -4,9 +4,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether other machines can connect to a listener. One that also lets clients in that have not
- * signed in is worth a loud word at the start and on the dashboard. Pure: it goes by what is
- * written in the settings and resolves no name, so any name but localhost counts as open.
+ * Warns, at startup and on the dashboard, about a listener that other machines can reach without
+ * authentication. Pure: it uses only the settings and resolves no names, so any name but localhost
+ * counts as reachable.
  */
 public final class NetworkWarning {
 
@@ -16,7 +16,7 @@ public final class NetworkWarning {
 
     private NetworkWarning() {}
 
-    /** Whether more than this machine can connect to what listens on that host. */
+    /** Whether other machines can connect to a listener on that host. */
     public static boolean isOpen(String host) {
         String plain = host.strip().toLowerCase(Locale.ROOT).replace("[", "").replace("]", "");
         boolean isLoopback =
@@ -28,11 +28,10 @@ public final class NetworkWarning {
     }
 
     /**
-     * What to log of a listener.
-     *
+     * The warning to log for a listener.
      * @param listener its name, such as {@code KAFKA}
-     * @param allows what every client that reaches it can do
-     * @return null when only this machine can connect
+     * @param allows what any client that reaches it can do
+     * @return null if only this machine can connect
      */
     public static @Nullable String of(String listener, String host, int port, String allows) {
         return !isOpen(host)

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections beyond a limit for clients, whose peers have yet to prove that they are nodes. A
- * node proves it quickly, so the oldest connection gives way to a new one. Any thread.
+ * Reserved capacity for connections beyond the client limits, whose peers have yet to prove that
+ * they are nodes. A node does so quickly, so the oldest connection is evicted for a new one.
+ * Thread-safe.
  */
 final class NodeRoom {
 

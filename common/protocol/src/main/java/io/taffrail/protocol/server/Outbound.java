@@ -64,7 +64,8 @@ final class Outbound {
                     }
                     if (chargedBytes > 0) {
                         charge();
-                        // Not from inside the flush that has sent it.
+                        // Deferred, so that it does not run inside the flush that sent the
+                        // response.
                         channel.eventLoop().execute(onDrained);
                     }
                 });

@@ -3,8 +3,8 @@ package io.taffrail.protocol.server;
 import io.taffrail.kernel.runtime.Clock;
 
 /**
- * The time for which nothing more of a client is read, as its quota wants it (KIP-219). Lives on
- * the connection's event loop.
+ * The period for which a throttled client's connection is muted (KIP-219). Owned by the
+ * connection's event loop.
  */
 final class ReadingPause {
 
@@ -24,7 +24,7 @@ final class ReadingPause {
         return isOn;
     }
 
-    /** From now on; a longer one that is on goes on. */
+    /** Starts a pause now. A longer pause that is in progress is not shortened. */
     void begin(long ms) {
         long newEndNs = clock.nanoTime() + ms * NS_PER_MS;
         if (isOn) {

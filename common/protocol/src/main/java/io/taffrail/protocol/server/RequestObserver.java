@@ -4,7 +4,7 @@ import io.taffrail.protocol.wire.Api;
 import io.taffrail.protocol.wire.BrokerStats;
 import java.util.List;
 
-/** Told what happens on a listener, for metrics; called on event loops, so it must be quick. */
+/** Receives a listener's events, for metrics. Called on event loops, so it must be fast. */
 public interface RequestObserver {
 
     RequestObserver NONE =
@@ -27,17 +27,17 @@ public interface RequestObserver {
     void onDisconnected();
 
     /**
-     * @param tookNs from the last byte of the request to its answer, waiting included
+     * @param tookNs from the last byte of the request to its response, including waiting
      */
     void onAnswered(Api api, long tookNs);
 
-    /** A connection was closed for what it sent. */
+    /** A connection was closed because of its input or a limit. */
     void onRefused();
 
-    /** A client had a wrong password, or did not encrypt where it must. Any thread. */
+    /** A client failed authentication or did not use the required encryption. Any thread. */
     default void onSignInRefused() {}
 
-    /** A client has asked for more than it may. Any thread. */
+    /** A request was denied in whole or in part. Any thread. */
     default void onLack() {}
 
     /** The completed requests of each API; empty if they are not measured. Any thread. */

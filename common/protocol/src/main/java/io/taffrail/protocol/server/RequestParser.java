@@ -12,7 +12,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a frame into a request and finds who answers it; whatever it cannot read is malformed. */
+/**
+ * Parses a frame into a request and finds its handler. A frame that cannot be parsed is rejected as
+ * malformed.
+ */
 final class RequestParser {
 
     static final int HEADER_BYTES_MIN = 2 + 2 + 4;
@@ -26,8 +29,9 @@ final class RequestParser {
     private final int controlRequestBytesMax;
 
     /**
-     * @param version of the answer, which for ApiVersions may be lower than the one asked for
-     * @param heapBytes an estimate of the heap that the request and its response take
+     * @param version the version of the response, which for ApiVersions may be lower than the
+     * requested one
+     * @param heapBytes an estimate of the heap that the request and its response use
      */
     record Parsed(
             Api api,
@@ -122,8 +126,9 @@ final class RequestParser {
     }
 
     /**
-     * A newer client asks in a version that we do not know. It is told in version 0, which every
-     * client reads (KIP-511): the error UNSUPPORTED_VERSION and what we do know.
+     * Handles an ApiVersions request in a newer version than this node supports. The response is in
+     * version 0, which every client can read (KIP-511), and contains UNSUPPORTED_VERSION and the
+     * supported versions.
      */
     private static Parsed unknownApiVersions(Api api, ApiHandler handler, ByteBuffer bytes) {
         int correlationId = bytes.getInt(bytes.position() + 4);

@@ -8,7 +8,8 @@ public interface RequestQuota extends WorkTimer {
     RequestQuota UNLIMITED = () -> Integer.MAX_VALUE;
 
     /**
-     * How many bytes of records the response may have now. Unless it is 0, one batch always may.
+     * How many bytes of records the response may contain now. Unless it is 0, one batch is always
+     * allowed.
      */
     int fetchBytesLeft();
 }

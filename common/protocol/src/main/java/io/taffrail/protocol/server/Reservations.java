@@ -54,7 +54,7 @@ final class Reservations {
             }
         }
 
-        /** The pool has granted it. */
+        /** Called when the pool grants the reservation. */
         @Override
         public void run() {
             try {
@@ -114,7 +114,7 @@ final class Reservations {
         }
     }
 
-    /** Gives up a pending reservation. */
+    /** Cancels a pending reservation. */
     void cancel() {
         Lease lease = wanted;
         wanted = null;

@@ -6,18 +6,18 @@ import io.taffrail.kernel.runtime.ThreadCounts;
 import java.lang.management.ManagementFactory;
 
 /**
- * The bounds of a listener.
- *
+ * A listener's address and limits.
  * @param host the address to listen on
- * @param port the port; 0 takes a free one
- * @param ioThreads event loops
- * @param requestBytesMax largest frame of a Produce request (socket.request.max.bytes)
- * @param controlRequestBytesMax largest frame of any other request. It is unpacked onto the heap,
- *     so it is smaller where that is small
- * @param connectionBytesMax bytes of unanswered requests at which a connection is no longer read
- * @param connectionRequestsMax unanswered requests at which a connection is no longer read
+ * @param port the port; 0 picks a free one
+ * @param ioThreads the number of event loops
+ * @param requestBytesMax the maximum frame size of a Produce request (socket.request.max.bytes)
+ * @param controlRequestBytesMax the maximum frame size of any other request. It is decoded onto the
+ * heap, so the limit is lower with a small heap
+ * @param connectionBytesMax the size of in-flight requests at which a connection is no longer read
+ * @param connectionRequestsMax the number of in-flight requests at which a connection is no longer
+ * read
  * @param memory the pools that requests and responses reserve from
- * @param connectionsMax open connections at which only nodes can still connect
+ * @param connectionsMax the number of open connections at which only nodes can still connect
  * @param idleMsMax a connection without traffic for this long is closed
  */
 public record ServerConfig(
@@ -35,18 +35,21 @@ public record ServerConfig(
     /** Kafka's default of socket.request.max.bytes. */
     private static final int REQUEST_BYTES_MAX = 100 * 1024 * 1024;
 
-    /** A request is there twice or more while it is answered. */
+    /** A request is in memory at least twice while it is handled. */
     private static final int HEAP_SHARE = 8;
 
-    /** An idle connection takes a tenth of it. */
+    /** An idle connection uses a tenth of this. */
     private static final int CONNECTION_HEAP_BYTES = 24 * 1024;
 
-    /** The others are for logs: a broker that cannot open one takes its disk for broken. */
+    /**
+     * The other file descriptors are for logs: a broker that cannot open a log file treats its disk
+     * as failed.
+     */
     private static final int FILES_SHARE = 2;
 
     /**
-     * How many connections a listener takes: as many as the heap and the files that the process may
-     * open have room for.
+     * The maximum number of connections of a listener, derived from the heap size and the open file
+     * limit.
      */
     public static int roomForConnections() {
         long inFiles =

@@ -7,16 +7,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The Kafka listener of a process with several roles, where one role opens it and others are its
- * guests: they bring handlers before it opens, and learn where it is when it has. Services that do
- * not know each other meet here. Any thread.
+ * The Kafka listener of a process with several roles. One role opens it; the others, its guests,
+ * register their handlers before it opens and receive its addresses afterwards. This decouples
+ * services that do not import each other. Thread-safe.
  */
 public final class SharedListener {
 
     private final List<ApiHandler> guests = new CopyOnWriteArrayList<>();
     private final CompletableFuture<List<Endpoint>> opened = new CompletableFuture<>();
 
-    /** Has these answered where the listener's own role answers the same: to be called early. */
+    /**
+     * Registers handlers, which take precedence over those of the listener's own role. Call it
+     * before the listener opens.
+     */
     public void bring(Collection<? extends ApiHandler> handlers) {
         if (opened.isDone()) {
             throw new IllegalStateException(
@@ -30,12 +33,12 @@ public final class SharedListener {
         return List.copyOf(guests);
     }
 
-    /** The listener is open, at each of these names and addresses. */
+    /** Reports that the listener is open at these advertised endpoints. */
     public void openedAt(List<Endpoint> advertised) {
         opened.complete(List.copyOf(advertised));
     }
 
-    /** Completes with what clients are told of the listener. */
+    /** Completes with the listener's advertised endpoints. */
     public CompletableFuture<List<Endpoint>> opened() {
         return opened.copy();
     }

@@ -33,9 +33,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the client of a connection is in saying who it is. It may say so again while it is
- * connected (KIP-368), as the same user. On the connection's event loop; what costs milliseconds is
- * done elsewhere.
+ * The authentication state of a connection. A client may re-authenticate as the same user
+ * (KIP-368). Owned by the connection's event loop; steps that take milliseconds run elsewhere.
  */
 final class SignIn {
 
@@ -48,7 +47,7 @@ final class SignIn {
     private @Nullable SaslSession session;
     private boolean isBusy;
 
-    /** Tokens come without a request around them, as clients before Kafka 1.0 send them. */
+    /** Whether tokens arrive as raw frames, as clients before Kafka 1.0 send them. */
     private boolean takesBareTokens;
 
     private boolean isEncrypted;
@@ -76,7 +75,7 @@ final class SignIn {
                 || api == ApiKeys.SASL_AUTHENTICATE.id;
     }
 
-    /** Whether a request for that API is answered now; if not, the connection ends. */
+    /** Whether a request for that API is allowed now. If not, the connection is closed. */
     boolean lets(short api) {
         if (isHandshake(api)) {
             return true;
@@ -95,7 +94,7 @@ final class SignIn {
             noteStranger();
         }
         if (untilMs != SignedIn.NEVER && clock.nowMs() >= untilMs) {
-            // It could have signed in again, and comes back at once.
+            // The session expired without re-authentication. The client reconnects immediately.
             connection.end();
             return false;
         }
@@ -111,13 +110,15 @@ final class SignIn {
         }
     }
 
-    /** Whether the proof by which the client was let in no longer counts. Any thread. */
+    /**
+     * Whether the credential with which the client authenticated is no longer valid. Any thread.
+     */
     boolean isRevoked(AccessImage users) {
         SignedIn now = known;
         return now != null && !now.holds().test(users);
     }
 
-    /** The connection is encrypted now, and the client may have shown a certificate. */
+    /** The TLS handshake is complete, and the client may have presented a certificate. */
     void onEncrypted(SSLSession session) {
         isEncrypted = true;
         try {
@@ -134,7 +135,7 @@ final class SignIn {
         }
     }
 
-    /** The client did not encrypt, or did not like what the other side showed. */
+    /** The client did not use TLS, or the handshake failed. */
     void onNotEncrypted(SSLException why) {
         onRefused(
                 "TLS",
@@ -214,17 +215,22 @@ final class SignIn {
                 });
     }
 
-    /** While nodes get another secret, one with the other goes on as if it had none. */
+    /**
+     * While the node secret is being rotated, a node with the other secret continues
+     * unauthenticated.
+     */
     private boolean goesOnUnsigned(SaslSession refused) {
         return asked.isTransition() && refused.mechanism().equals(NodeSecret.MECHANISM);
     }
 
-    /** Whether the next frame is nothing but a token. */
+    /** Whether the next frame is a raw SASL token. */
     boolean takesBareToken() {
         return takesBareTokens;
     }
 
-    /** Answers a token as it came; a refusal has no words then, and ends the connection. */
+    /**
+     * Handles a raw token. This format has no error response, so a failure closes the connection.
+     */
     void goOn(ByteBuf frame) {
         byte[] token = new byte[frame.readableBytes()];
         frame.readBytes(token);
@@ -271,7 +277,7 @@ final class SignIn {
     private void onStep(SaslSession underWay, Step step, Consumer<Step> answer) {
         Step concluded = step instanceof Done done ? conclude(underWay, done) : step;
         if (concluded instanceof Refused refused) {
-            // Still busy, so that nothing else is tried meanwhile.
+            // Stay busy, so that no other attempt is made during the delay.
             onRefused(underWay.mechanism(), refused.message());
             connection.later(() -> answer.accept(refused), asked.failureDelayMs());
         } else {
@@ -303,12 +309,12 @@ final class SignIn {
         access.become(new Caller(principal, access.caller().host(), groups));
     }
 
-    /** As clients are told; 0 for as long as they are connected. */
+    /** The session lifetime reported to the client; 0 for no limit. */
     private long lifetimeMs() {
         return untilMs == SignedIn.NEVER ? 0 : Math.max(1, untilMs - clock.nowMs());
     }
 
-    /** The client lacks a right. Any thread. */
+    /** Reports that the client lacks a permission. Any thread. */
     void onLack(Api api) {
         notices.onLack(asked.name(), access.caller(), api);
     }

@@ -6,7 +6,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * SaslHandshake 0–1 (KIP-43, KIP-152) and SaslAuthenticate 0–2 (KIP-152, KIP-368). Every listener
- * answers them; one without passwords says so at once.
+ * handles them; a listener without SASL returns an error immediately.
  */
 final class SignInHandler implements ApiHandler {
 

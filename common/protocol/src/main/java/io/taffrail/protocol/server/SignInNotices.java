@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts clients that could not sign in or encrypt, or lacked a right, and logs them now and then:
- * a program with a wrong password tries again for ever. Any thread.
+ * Counts failures of authentication, encryption and authorization, and logs them at a limited rate,
+ * because a client with a wrong password retries forever. Thread-safe.
  */
 final class SignInNotices {
 
@@ -29,8 +29,8 @@ final class SignInNotices {
     }
 
     /**
-     * @param how the mechanism, TLS, or nothing
-     * @param why without any secret
+     * @param how the SASL mechanism, "TLS" or "nothing"
+     * @param why must not contain a secret
      */
     void onRefused(String listener, String host, String how, String why) {
         observer.onSignInRefused();
@@ -45,7 +45,7 @@ final class SignInNotices {
         }
     }
 
-    /** A user wants more than the ACLs allow. */
+    /** Reports a request that the ACLs deny. */
     void onLack(String listener, Caller caller, Api api) {
         observer.onLack();
         if (lacks.isDue()) {
@@ -59,7 +59,7 @@ final class SignInNotices {
         }
     }
 
-    /** Who still does as before, while a cluster changes over. */
+    /** Reports a client that still connects without the required security during a transition. */
     void onUnsigned(String listener, String host) {
         if (unsigned.isDue()) {
             LOG.warn(
@@ -71,14 +71,14 @@ final class SignInNotices {
         }
     }
 
-    /** Clients choose some of these words, which must not look like lines of this node. */
+    /** Clients control some of this text, and must not be able to forge log lines. */
     private static String printable(String text) {
         String bounded =
                 text.length() > CHARACTERS_MAX ? text.substring(0, CHARACTERS_MAX) + "…" : text;
         return bounded.replaceAll("\\p{Cntrl}", "?");
     }
 
-    /** Lets through one of many, and counts the rest. */
+    /** A rate limiter for log messages that counts the suppressed ones. */
     private static final class Pace {
 
         private final Clock clock;

@@ -12,7 +12,7 @@ final class StallWatch {
 
     private static final long TICK_MS = 250;
 
-    /** A sender has stalled when a second brings less than this. */
+    /** A sender is stalled if it delivers fewer bytes than this in a second. */
     private static final int SENT_BYTES_MIN = 16 * 1024;
 
     private static final int SENDER_TICKS = 4;
@@ -114,7 +114,7 @@ final class StallWatch {
             missingBytes = missing;
             sender.reset();
         } else if (arriving != 0) {
-            // A whole tick was not enough for it.
+            // The request did not arrive within a whole tick.
             frame.markSlow();
         }
         boolean hasSent = missingBytes - missing >= SENT_BYTES_MIN;

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener for the Kafka wire; or several, which share their loops and their bounds, and differ
- * in their addresses and in the name that requests carry of them.
+ * One or more listeners for the Kafka protocol. They share their event loops and limits, and differ
+ * in their addresses and in the listener name that their requests carry.
  */
 public final class WireServer implements AutoCloseable {
 
@@ -39,7 +39,7 @@ public final class WireServer implements AutoCloseable {
     private static final long TELL_AGAIN_NS = 60_000_000_000L;
     private static final int LISTEN_BACKLOG = 1024;
 
-    /** So soon after this node knows of another password, connections with the old one end. */
+    /** The interval at which connections are checked for changed passwords, and closed. */
     private static final long LOOK_MS = 1_000;
 
     private final EventLoopGroup group;
@@ -84,9 +84,8 @@ public final class WireServer implements AutoCloseable {
     }
 
     /**
-     * Starts one where everybody may do everything, in plain text.
-     *
-     * @throws IOException when the address cannot be listened on; the message names it
+     * Starts a plaintext server without authorization.
+     * @throws IOException if the address cannot be bound; the message names it
      */
     public static WireServer start(
             ServerConfig config, ApiRouter router, Clock clock, RequestObserver observer)
@@ -94,7 +93,7 @@ public final class WireServer implements AutoCloseable {
         return start(config, router, clock, observer, () -> AccessRules.NONE);
     }
 
-    /** Starts one in plain text. */
+    /** Starts a plaintext server. */
     public static WireServer start(
             ServerConfig config,
             ApiRouter router,
@@ -106,10 +105,10 @@ public final class WireServer implements AutoCloseable {
     }
 
     /**
-     * @param access the rules that hold at the moment; any thread asks for them
-     * @param security what each listener asks of its clients, by its name; {@link Endpoint#KAFKA}
-     *     is the first one
-     * @throws IOException when the address cannot be listened on; the message names it
+     * @param access supplies the current access rules; called from any thread
+     * @param security the security of each listener by name; the first listener is {@link
+     * Endpoint#KAFKA}
+     * @throws IOException if the address cannot be bound; the message names it
      */
     public static WireServer start(
             ServerConfig config,
@@ -125,12 +124,11 @@ public final class WireServer implements AutoCloseable {
     }
 
     /**
-     * Opens one more listener for the same requests. When it fails, all are closed.
-     *
-     * @param name what requests that come in by it carry, for those that tell addresses
-     * @param port 0 takes a free one
-     * @return the port that it listens on
-     * @throws IOException when the address cannot be listened on; the message names it
+     * Opens an additional listener with the same handlers. If that fails, all listeners are closed.
+     * @param name the listener name that its requests carry, for handlers that return addresses
+     * @param port 0 picks a free one
+     * @return the bound port
+     * @throws IOException if the address cannot be bound; the message names it
      */
     public int listen(String name, String host, int port) throws IOException {
         ListenerSecurity asked = asked(name);
@@ -155,7 +153,7 @@ public final class WireServer implements AutoCloseable {
         var binding = bootstrap.bind(new InetSocketAddress(host, port)).awaitUninterruptibly();
         if (!binding.isSuccess()) {
             close();
-            // Netty's own words come first, and end in those of the system.
+            // Remove Netty's prefix from the operating system's message.
             String why = String.valueOf(binding.cause().getMessage()).replaceFirst("^bind.*: ", "");
             throw new IOException(
                     "cannot listen on %s:%d (%s): stop the process that uses the port, or choose another port"
@@ -194,7 +192,7 @@ public final class WireServer implements AutoCloseable {
         }
     }
 
-    /** Ends connections whose users have other passwords now, or are gone. */
+    /** Closes the connections of users who were deleted or whose passwords changed. */
     private void endRevoked(ListenerSecurity asked, AccessImage before) {
         if (closing) {
             return;
@@ -217,8 +215,8 @@ public final class WireServer implements AutoCloseable {
     }
 
     /**
-     * @param waitMs counts a connection of that address; above 0 it is too much: unless the peer is
-     *     a node, the connection is closed after that time
+     * @param waitMs records a connection from an address and returns its throttle time; if that is
+     * above 0, the connection is closed after that time, unless the peer is a node
      */
     public void limitConnections(ToLongFunction<String> waitMs) {
         connectionWaitMs = waitMs;
@@ -241,7 +239,7 @@ public final class WireServer implements AutoCloseable {
         }
         connections.add(channel);
         if (closing) {
-            // Accepted while the server went down: nothing else would close it.
+            // Accepted during shutdown, so nothing else would close it.
             channel.close();
             return;
         }
@@ -278,7 +276,7 @@ public final class WireServer implements AutoCloseable {
                 : "";
     }
 
-    /** Once a minute, since refused clients reconnect at once. */
+    /** Logs at most once a minute, because rejected clients reconnect immediately. */
     private void warnOfTooMany() {
         long nowNs = clock.nanoTime();
         long toldNs = toldOfTooManyNs.get();
@@ -291,7 +289,7 @@ public final class WireServer implements AutoCloseable {
         }
     }
 
-    /** The port that the first listener has, also when it was asked for any. */
+    /** The bound port of the first listener. */
     public int port() {
         return portOf(listeners.getFirst());
     }
@@ -304,12 +302,12 @@ public final class WireServer implements AutoCloseable {
         return connections.size();
     }
 
-    /** Bytes of requests that are not answered yet. */
+    /** The total size of the requests in flight. */
     public long heldRequestBytes() {
         return heldBytes.sum();
     }
 
-    /** Stops accepting, closes the connections, and waits until their loops have ended. */
+    /** Stops accepting, closes the connections, and waits for their event loops to stop. */
     @Override
     public void close() {
         closing = true;

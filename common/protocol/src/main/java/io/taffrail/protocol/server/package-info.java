@@ -1,6 +1,6 @@
 /**
- * The listener: connections with in-order responses and back-pressure, and the table that routes a
- * request to its handler. Everything of a connection belongs to its event loop.
+ * The Kafka protocol server: connections with in-order responses and backpressure, and the routing
+ * of requests to handlers. A connection's state is owned by its event loop.
  */
 @NullMarked
 package io.taffrail.protocol.server;

@@ -6,13 +6,13 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tagged field of our own in InitProducerId: the request aborts only this transaction, and fails
- * if the transactional id has moved on. An older coordinator ignores the tag, and aborts whichever
+ * A Taffrail tagged field in InitProducerId: the request aborts only this transaction, and fails if
+ * the transactional id has moved on. An older coordinator ignores the tag, and aborts whichever
  * transaction is open.
  */
 public record AbortTarget(long producerId, short producerEpoch, long startMs) {
 
-    /** Far from the numbers that Kafka gives to its own fields. */
+    /** Far above the tags that Kafka assigns. */
     private static final int TAG = 10_000;
 
     private static final int SIZE_BYTES = Long.BYTES + Short.BYTES + Long.BYTES;

@@ -5,9 +5,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * One API of the wire: how to make its messages and which header goes with which version.
- *
- * @param key the number in the request header
+ * One API of the protocol: the factories of its messages and the header version for each of its
+ * versions.
+ * @param key the API key in the request header
  * @param requestHeader request version to header version (1, or 2 when flexible)
  * @param responseHeader request version to response header version (0, or 1 when flexible)
  */

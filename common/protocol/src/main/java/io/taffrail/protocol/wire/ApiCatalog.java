@@ -9,46 +9,46 @@ import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Every API that can stand in a frame: Kafka's, and those of our own. */
+/** All APIs that a frame can contain: Kafka's and Taffrail's. */
 public final class ApiCatalog {
 
     /** The software name that nodes send in ApiVersions (KIP-511). */
     public static final String SOFTWARE_NAME = "taffrail";
 
-    /** Following the metadata log; outside of the numbers that Kafka uses. */
+    /** Follows the metadata log. Taffrail's API keys are outside the range that Kafka uses. */
     public static final short FOLLOW_METADATA = 20_000;
 
-    /** What a broker has counted. */
+    /** A broker's counters. */
     public static final short BROKER_COUNTERS = 20_001;
 
     /** A gateway reads the JVM and request statistics of a broker. */
     public static final short BROKER_STATS = 20_022;
 
-    /** Lines of the cluster's history, from a controller. */
+    /** Entries of the cluster's history, from a controller. */
     public static final short HISTORY = 20_002;
 
-    /** How far the replicas of one partition are. */
+    /** The replication progress of one partition. */
     public static final short PARTITION_STANDING = 20_003;
 
-    /** The writes that a broker refuses now. */
+    /** The writes that a broker currently rejects. */
     public static final short REFUSED_WRITES = 20_004;
 
     /** The latest rebalances of the groups that a gateway coordinates. */
     public static final short GROUP_REBALANCES = 20_005;
 
-    /** An API key that is made or withdrawn. */
+    /** Creates or revokes an API key. */
     public static final short CHANGE_API_KEY = 20_006;
 
-    /** A record that is appended if its key has not changed. */
+    /** Appends a record if its key has not changed. */
     public static final short APPEND_IF = 20_007;
 
-    /** How a broker compacts its logs. */
+    /** A broker's compaction status. */
     public static final short BROKER_COMPACTION = 20_008;
 
-    /** How transactions have ended that have committed offsets. */
+    /** The outcomes of transactions that committed offsets. */
     public static final short END_OFFSETS = 20_009;
 
-    /** Records that are written once, at the gateway that has their idempotency key. */
+    /** Writes records exactly once, at the gateway that owns their idempotency key. */
     public static final short KEYED_WRITE = 20_010;
 
     /** Replicas that may be incomplete, and the log ends of partitions without a leader. */
@@ -70,7 +70,7 @@ public final class ApiCatalog {
 
     private ApiCatalog() {}
 
-    /** All of them, by key. */
+    /** All APIs, ordered by key. */
     public static Collection<Api> all() {
         return BY_KEY.values().stream().sorted(Comparator.comparing(Api::key)).toList();
     }

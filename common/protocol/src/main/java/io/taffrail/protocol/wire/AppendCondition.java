@@ -4,15 +4,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Under which condition a leader appends a batch: its key has no newer record than the sender
- * knows, or the log has no newer record at all.
- *
- * @param key of the record; not changed by either side; empty where the whole log counts
- * @param lastOffset of the key's latest record, as far as the sender knows; -1 for none
- * @param searchedTo the sender has read all that is before this offset
+ * The condition under which a leader appends a batch: either its key or the whole log has no newer
+ * record than the sender has seen.
+ * @param key the record's key, which neither side modifies; empty if the condition is on the whole
+ * log
+ * @param lastOffset the offset of the key's latest record known to the sender; -1 for none
+ * @param searchedTo the sender has read everything before this offset
  * @param isRepeated whether an earlier attempt with the same batch may have been appended
- * @param isOfWholeLog whether the log must end at {@code searchedTo}, whatever the keys are
- * @param topicId of the topic that the sender has read; null when any topic of that name will do
+ * @param isOfWholeLog whether the log must end at {@code searchedTo}, regardless of keys
+ * @param topicId the id of the topic that the sender has read; null accepts any topic with that
+ * name
  */
 public record AppendCondition(
         byte[] key,
@@ -27,12 +28,12 @@ public record AppendCondition(
         this(key, lastOffset, searchedTo, isRepeated, false, null);
     }
 
-    /** Nothing was appended since the sender has read up to there: the log ends at that offset. */
+    /** The log must still end at the offset up to which the sender has read. */
     public static AppendCondition nothingSince(long endOffset) {
         return new AppendCondition(new byte[0], -1, endOffset, false, true, null);
     }
 
-    /** The same condition for another attempt. */
+    /** The same condition, for a retry. */
     public AppendCondition repeated() {
         return new AppendCondition(key, lastOffset, searchedTo, true, isOfWholeLog, topicId);
     }

@@ -5,9 +5,9 @@ import io.taffrail.kernel.metadata.FieldWriter;
 import org.apache.kafka.common.protocol.Message;
 
 /**
- * Has a leader append a batch, with acks=all, under an {@link AppendCondition}. Version 0: topic,
- * partition, how long it may wait for its followers in milliseconds, the condition's fields in
- * order, the batch, and optionally the topic id.
+ * Asks a leader to append a batch with acks=all, under an {@link AppendCondition}. Version 0:
+ * topic, partition, the timeout for replication in milliseconds, the condition's fields in order,
+ * the batch, and optionally the topic id.
  */
 public final class AppendIfRequest extends FieldMessage {
 
@@ -24,7 +24,7 @@ public final class AppendIfRequest extends FieldMessage {
     }
 
     /**
-     * @param batch of format 2; with one record where the condition is that of a key
+     * @param batch in format version 2; it has one record if the condition is on a key
      */
     public AppendIfRequest(
             String topic, int partition, int timeoutMs, AppendCondition condition, byte[] batch) {

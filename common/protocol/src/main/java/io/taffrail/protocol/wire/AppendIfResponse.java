@@ -6,9 +6,9 @@ import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link AppendOutcome} on the wire. Version 0: error code (0 none), message, what happened (0
- * appended, 1 changed, 2 look again), the offset and the time that go with it, or -1. Beside an
- * error the last three say nothing.
+ * Encodes an {@link AppendOutcome}. Version 0: error code (0 none), message, outcome (0 appended, 1
+ * changed, 2 read again), and its offset and timestamp, or -1. After an error the last three are
+ * meaningless.
  */
 public final class AppendIfResponse extends FieldMessage {
 

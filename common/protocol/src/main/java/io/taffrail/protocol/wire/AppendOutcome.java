@@ -1,26 +1,26 @@
 package io.taffrail.protocol.wire;
 
-/** What a leader did with a batch that it was to append under an {@link AppendCondition}. */
+/** The result of appending a batch under an {@link AppendCondition}. */
 public sealed interface AppendOutcome {
 
     /**
-     * It is in the log, on all in-sync replicas.
-     *
-     * @param offset of its first record; -1 of a repeated one whose offset is not known any more
-     * @param logAppendTimeMs the time that the log gave it, or -1 when it kept its own
+     * The batch is in the log of all in-sync replicas.
+     * @param offset the offset of its first record; -1 for a duplicate whose offset is no longer
+     * known
+     * @param logAppendTimeMs the log append time, or -1 if the batch kept its own timestamps
      */
     record Appended(long offset, long logAppendTimeMs) implements AppendOutcome {}
 
     /**
-     * The key has a newer record, or the log has any. Nothing was appended.
-     *
-     * @param offset of the key's newest record; where the whole log counts, the log's end
+     * The key, or the whole log, has a newer record. Nothing was appended.
+     * @param offset the offset of the key's newest record; the log end offset if the condition is
+     * on the whole log
      */
     record Changed(long offset) implements AppendOutcome {}
 
     /**
-     * Too much was appended since the sender has looked, or the log has lost what the sender has
-     * seen. Nothing was appended.
+     * The sender must read again: too much was appended since its read, or the log has lost records
+     * that it saw. Nothing was appended.
      */
     record LookAgain() implements AppendOutcome {}
 }

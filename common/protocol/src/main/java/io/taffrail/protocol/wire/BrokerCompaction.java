@@ -4,30 +4,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a broker compacts logs, since it started.
- *
- * @param threads how many are to compact; 0 when the broker compacts nothing
- * @param deadThreads how many of these have ended with a fault
- * @param runs compactions that ended
- * @param failures compactions that failed
- * @param logs those of the topic that was asked about; without a topic, those that cannot be
- *     compacted now
+ * A broker's compaction status since it started.
+ * @param threads the configured number of cleaner threads; 0 if the broker does not compact
+ * @param deadThreads how many of them have died
+ * @param runs completed compactions
+ * @param failures failed compactions
+ * @param logs the logs of the requested topic; without a topic, the logs that currently cannot be
+ * compacted
  */
 public record BrokerCompaction(
         int threads, int deadThreads, long runs, long failures, List<Log> logs) {
 
-    /** Of a broker that does not tell it. */
+    /** The value for a broker that does not report its status. */
     public static final BrokerCompaction NONE = new BrokerCompaction(0, 0, 0, 0, List.of());
 
     /**
-     * How far one log is compacted.
-     *
-     * @param cleanOffset everything before it has been through a compaction
-     * @param cleanBytes of closed segments that are compacted
-     * @param dirtyBytes of closed segments that are not
-     * @param compactedMs when the last compaction ended, in milliseconds since 1970; -1 for never
-     * @param savedBytes what compactions have taken off this replica
-     * @param failure why it cannot be compacted now, or null
+     * The compaction progress of one log.
+     * @param cleanOffset everything before it has been compacted at least once
+     * @param cleanBytes the size of the closed segments that are compacted
+     * @param dirtyBytes the size of the closed segments that are not
+     * @param compactedMs when the last compaction ended, in epoch milliseconds; -1 for never
+     * @param savedBytes the bytes that compaction has removed from this replica
+     * @param failure why the log currently cannot be compacted, or null
      */
     public record Log(
             String topic,

@@ -6,8 +6,8 @@ import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a broker for its {@link BrokerCompaction}. Version 0: nullable text, the topic whose logs
- * are wanted.
+ * Requests a broker's {@link BrokerCompaction}. Version 0: nullable text, the topic whose logs to
+ * include.
  */
 public final class BrokerCompactionRequest extends FieldMessage {
 

@@ -4,17 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker has counted since it started, and what it has on its disks. Two answers tell rates.
- *
- * @param stopwatchMs the broker's stopwatch when it counted, so that a rate does not depend on how
- *     long the answer was on its way
- * @param stamp changes whenever something of {@code topics} does
+ * A broker's counters since it started, and its disk usage. Rates are computed from two responses.
+ * @param stopwatchMs the broker's monotonic time when it read the counters, so that rates do not
+ * depend on network delay
+ * @param stamp changes whenever anything in {@code topics} changes
  * @param recordsIn records appended by producers
  * @param bytesIn bytes of batches appended by producers
- * @param bytesOut bytes of batches read by consumers; what followers read is not counted
- * @param topics those that something was counted of; null when nothing has changed since the stamp
- *     that was asked with
- * @param partitions of the topic that was asked about, those whose log is open here
+ * @param bytesOut bytes of batches read by consumers, excluding followers
+ * @param topics the topics that have counters; null if nothing has changed since the stamp in the
+ * request
+ * @param partitions the partitions of the requested topic whose logs are open on this broker
  */
 public record BrokerCounters(
         long stopwatchMs,
@@ -26,30 +25,27 @@ public record BrokerCounters(
         @Nullable List<Topic> topics,
         List<Replica> partitions) {
 
-    /** The stamp of who knows nothing yet. */
+    /** The stamp of a first request. */
     public static final long NOTHING = 0;
 
     /**
      * A log directory.
-     *
-     * @param totalBytes of the file system, or -1
-     * @param usableBytes of the file system, or -1
-     * @param logBytes of the logs in it that are open
+     * @param totalBytes the size of the file system, or -1
+     * @param usableBytes the usable space of the file system, or -1
+     * @param logBytes the size of its open logs
      */
     public record Directory(
             String path, long totalBytes, long usableBytes, long logBytes, boolean isOffline) {}
 
     /**
      * A topic on this broker.
-     *
-     * @param sizeBytes of the logs that this broker leads and has open
+     * @param sizeBytes the size of the open logs that this broker leads
      */
     public record Topic(String name, long recordsIn, long bytesIn, long bytesOut, long sizeBytes) {}
 
     /**
-     * A partition whose log is open here.
-     *
-     * @param followers what the leader knows of them; empty on a follower
+     * A partition whose log is open on this broker.
+     * @param followers the leader's view of them; empty on a follower
      */
     public record Replica(
             int partition,
@@ -60,11 +56,9 @@ public record BrokerCounters(
             List<Follower> followers) {}
 
     /**
-     * How far a follower is behind its leader.
-     *
-     * @param lagRecords offsets that it lacks; -1 before it has fetched
-     * @param lagMs since when it has not had everything, in milliseconds; 0 when it has, -1 when
-     *     that is not known
+     * A follower's lag.
+     * @param lagRecords the number of offsets that it is behind; -1 before its first fetch
+     * @param lagMs the time since it was last caught up; 0 if it is caught up, -1 if unknown
      */
     public record Follower(int id, long lagRecords, long lagMs) {}
 }

@@ -8,8 +8,8 @@ import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the controller to keep an API key, or to withdraw it. Version 0: id, flag, and when it is 1
- * the user, the secret's hash, when the key was made and when it ends.
+ * Asks the controller to store or revoke an API key. Version 0: id and a flag; if the flag is 1,
+ * the user, the hash of the secret, and the key's creation and expiry times.
  */
 public final class ChangeApiKeyRequest extends FieldMessage {
 
@@ -21,7 +21,7 @@ public final class ChangeApiKeyRequest extends FieldMessage {
     }
 
     /**
-     * @param key null withdraws it
+     * @param key null revokes the key
      */
     public ChangeApiKeyRequest(String id, @Nullable ApiKey key) {
         this();

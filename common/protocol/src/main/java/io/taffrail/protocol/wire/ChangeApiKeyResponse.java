@@ -5,7 +5,7 @@ import io.taffrail.kernel.metadata.FieldWriter;
 import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a {@link ChangeApiKeyRequest}. Version 0: error code (0 none), nullable text. */
+/** The result of a {@link ChangeApiKeyRequest}. Version 0: error code (0 none), nullable text. */
 public final class ChangeApiKeyResponse extends FieldMessage {
 
     private short errorCode;
@@ -16,7 +16,7 @@ public final class ChangeApiKeyResponse extends FieldMessage {
     }
 
     /**
-     * @param errorCode Kafka's number; 0 when it was done
+     * @param errorCode a Kafka error code; 0 for success
      */
     public ChangeApiKeyResponse(short errorCode, @Nullable String errorMessage) {
         this();

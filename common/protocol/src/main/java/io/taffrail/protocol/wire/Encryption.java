@@ -14,44 +14,47 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Encrypts a connection (TLS). The system cannot send files itself then: their bytes pass through
- * memory, a piece whenever the socket has taken the last one.
+ * TLS for a connection. Encrypted connections cannot use sendfile, so files are read through
+ * memory, one chunk each time the socket has accepted the previous one.
  */
 public final class Encryption {
 
-    /** How TLS begins; a request of Kafka's would be longer than any that is taken. */
+    /**
+     * The first byte of a TLS handshake. As the start of a Kafka frame, it would mean a length
+     * above the limit.
+     */
     private static final byte HANDSHAKE = 22;
 
-    /** How TLS answers what it does not understand. */
+    /** The first byte of a TLS alert, which a TLS peer sends for input that it cannot parse. */
     private static final byte ALERT = 21;
 
-    /** A peer that does not read holds no one up for long. */
+    /** Limits the wait for close_notify to be flushed to a peer that is not reading. */
     private static final long FAREWELL_MS_MAX = 500;
 
-    /** Below the size of a piece, so that the next one is read only when the last one has left. */
+    /** Smaller than a chunk, so that the next chunk is read only when the previous one is sent. */
     private static final WriteBufferWaterMark ONE_PIECE =
             new WriteBufferWaterMark(8 * 1024, 16 * 1024);
 
     private Encryption() {}
 
-    /** What goes before all other handlers of the connection, in this order. */
+    /** The handlers that precede all others in the pipeline, in this order. */
     public static ChannelHandler[] handlers(SslHandler encrypting) {
         encrypting.setCloseNotifyFlushTimeoutMillis(FAREWELL_MS_MAX);
         return new ChannelHandler[] {encrypting, new ChunkedWriteHandler(), new FilesInPieces()};
     }
 
-    /** The same for a listener that takes both kinds of clients: the first byte tells. */
+    /** For a listener that accepts both TLS and plaintext: detects TLS from the first byte. */
     public static ChannelHandler whereWanted(Supplier<SslHandler> encrypting) {
         return new FirstByte(encrypting);
     }
 
-    /** Whether what was read as the length of a frame is how the other side encrypts. */
+    /** Whether the bytes that were read as a frame length are the start of a TLS record. */
     static boolean isSeenIn(int length) {
         int first = length >>> 24;
         return first == HANDSHAKE || first == ALERT;
     }
 
-    /** Replaces what the system would send by what can be read and encrypted. */
+    /** Replaces file regions with chunks that can be encrypted. */
     private static final class FilesInPieces extends ChannelOutboundHandlerAdapter {
 
         @Override
@@ -84,7 +87,7 @@ public final class Encryption {
                     context.pipeline().addAfter(context.name(), null, each);
                 }
             }
-            // What was read goes on to the next handler.
+            // The bytes that were read are passed to the next handler.
             context.pipeline().remove(this);
         }
     }

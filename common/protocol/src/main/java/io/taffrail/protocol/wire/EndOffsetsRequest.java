@@ -6,9 +6,9 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Message;
 
 /**
- * Tells a gateway how transactions have ended that have committed offsets in its shards. Version 0:
- * a list of {@link EndedOffsets}, their fields in order. The start times follow the list, if any is
- * known.
+ * Notifies a gateway of the outcomes of transactions that committed offsets in its coordinator
+ * partitions. Version 0: a list of {@link EndedOffsets}, their fields in order. The start times
+ * follow the list, if any is known.
  */
 public final class EndOffsetsRequest extends FieldMessage {
 

@@ -1,10 +1,9 @@
 package io.taffrail.protocol.wire;
 
 /**
- * The end of a transaction for the offsets that it has committed in one shard.
- *
+ * The outcome of a transaction, for the offsets that it committed in one coordinator partition.
  * @param shard the partition of {@code __consumer_offsets}
- * @param isEpochBumped whether the epoch is newer than all that the transaction wrote
+ * @param isEpochBumped whether the epoch is newer than that of all of the transaction's writes
  * @param startMs identifies the transaction within its producer epoch
  */
 public record EndedOffsets(

@@ -23,13 +23,13 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /**
- * A request that a node sends on, with the name of its client around it (KIP-590). The request is a
- * whole frame in its own version, so that this works for old versions too.
+ * Wraps a forwarded request with the identity of its client (KIP-590). The request is a complete
+ * frame in its original version, so old versions work too.
  */
 public final class Envelope {
 
     /**
-     * A tagged field of our own: the groups in the client's token, URL-encoded and comma-separated.
+     * A Taffrail tagged field: the groups in the client's token, URL-encoded and comma-separated.
      */
     private static final int GROUPS_TAG = 10_000;
 
@@ -73,9 +73,8 @@ public final class Envelope {
     }
 
     /**
-     * Who sent what is in it.
-     *
-     * @throws RuntimeException when the bytes are none of a principal
+     * The client that sent the enclosed request.
+     * @throws RuntimeException if the principal is missing or malformed
      */
     public static Caller caller(EnvelopeRequestData envelope) {
         byte[] bytes = envelope.requestPrincipal();
@@ -115,9 +114,8 @@ public final class Envelope {
     }
 
     /**
-     * The answer in it.
-     *
-     * @throws RuntimeException when there is none, with the error as its message
+     * The enclosed response.
+     * @throws RuntimeException with the envelope's error, if there is no response
      */
     public static ApiMessage answer(EnvelopeResponseData envelope, Api api, short version) {
         Errors error = Errors.forCode(envelope.errorCode());

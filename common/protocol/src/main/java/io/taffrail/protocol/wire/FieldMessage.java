@@ -14,8 +14,8 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of our own in its only version: its fields as {@link FieldWriter} writes them, to the
- * end of the frame. What is sent does not change, so it is written once.
+ * A Taffrail message with a single version. Its fields, as {@link FieldWriter} writes them, extend
+ * to the end of the frame. An outgoing message does not change, so it is encoded only once.
  */
 abstract class FieldMessage implements ApiMessage {
 
@@ -75,7 +75,7 @@ abstract class FieldMessage implements ApiMessage {
         fields.end();
     }
 
-    /** All that is left, of which {@link BoundedAccessor} admits to a part at a time. */
+    /** Reads all remaining bytes, which {@link BoundedAccessor} reports only in parts. */
     private static byte[] rest(Readable in) {
         byte[] bytes = in.readArray(in.remaining());
         while (in.remaining() > 0) {

@@ -7,13 +7,13 @@ import io.netty.handler.stream.ChunkedInput;
 import io.taffrail.kernel.memory.SharedPool;
 import java.io.IOException;
 
-/** A part of a segment as buffers, each read when the one before has left. */
+/** A region of a segment as a sequence of chunks, each read after the previous one is sent. */
 final class FilePieces implements ChunkedInput<ByteBuf> {
 
-    /** Several records of TLS, so that a system call is worth it. */
+    /** Several TLS records, to amortize the system call. */
     private static final int PIECE_BYTES_MAX = 64 * 1024;
 
-    /** One record of TLS, so that many slow readers hold little. */
+    /** One TLS record, so that many slow readers hold little memory. */
     private static final int SHORT_PIECE_BYTES = 16 * 1024;
 
     private final SharedFileRegion region;
@@ -22,7 +22,7 @@ final class FilePieces implements ChunkedInput<ByteBuf> {
     private int heldBytes;
 
     /**
-     * @param memory counts the latest piece, which may be waiting for the socket
+     * @param memory is charged for the latest chunk, which may be waiting for the socket
      */
     FilePieces(SharedFileRegion region, SharedPool memory) {
         this.region = region;

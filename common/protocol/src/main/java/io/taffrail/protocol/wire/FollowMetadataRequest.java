@@ -10,8 +10,8 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * Asks the controller for what came after an index of the metadata log. Version 0: int32 node id,
- * int64 node epoch, int64 applied index (-1: everything), int32 longest wait in milliseconds.
+ * Requests the metadata log after an index. Version 0: int32 node id, int64 node epoch, int64
+ * applied index (-1: everything), int32 maximum wait in milliseconds.
  */
 public final class FollowMetadataRequest implements ApiMessage {
 

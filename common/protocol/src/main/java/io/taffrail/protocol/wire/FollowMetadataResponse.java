@@ -16,10 +16,10 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * What came after an index of the metadata log. Version 0: int16 error code, int8 form (0 events, 1
- * snapshot), int64 index that the receiver has applied afterwards, int32 length and the payload: an
- * image, or entries with an int32 length before each, as {@link ImageCodec} writes them. An answer
- * without bytes means that nothing came within the wait.
+ * The metadata log after an index. Version 0: int16 error code, int8 form (0 events, 1 snapshot),
+ * int64 applied index after this response, int32 length and the payload. The payload is an image,
+ * or entries with an int32 length before each, as {@link ImageCodec} writes them. An empty payload
+ * means that nothing changed during the wait.
  */
 public final class FollowMetadataResponse implements ApiMessage {
 
@@ -39,8 +39,8 @@ public final class FollowMetadataResponse implements ApiMessage {
     }
 
     /**
-     * @param appliedIndex the index of the last of the entries, or the one asked with when there
-     *     are none
+     * @param appliedIndex the index of the last entry, or the requested index if there are no
+     * entries
      */
     public static FollowMetadataResponse ofEntries(long appliedIndex, List<MetadataEntry> entries) {
         var out = new ByteArrayOutputStream();
@@ -73,7 +73,7 @@ public final class FollowMetadataResponse implements ApiMessage {
         return appliedIndex;
     }
 
-    /** The entries of an answer that is no snapshot, in order. */
+    /** The entries, in order, if the response is not a snapshot. */
     public List<MetadataEntry> entries() {
         var entries = new ArrayList<MetadataEntry>();
         ByteBuffer in = ByteBuffer.wrap(payload);
@@ -85,7 +85,7 @@ public final class FollowMetadataResponse implements ApiMessage {
         return entries;
     }
 
-    /** The image of an answer that is a snapshot. */
+    /** The image, if the response is a snapshot. */
     public MetadataImage image() {
         return ImageCodec.decodeImage(ByteBuffer.wrap(payload));
     }

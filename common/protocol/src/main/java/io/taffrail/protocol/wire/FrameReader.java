@@ -69,8 +69,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         }
 
         /**
-         * The reader has used all input that it could.
-         *
+         * Called when the reader has consumed all input that it can.
          * @param bufferedBytes the memory of the input that waits behind the gate
          */
         default void onIdle(boolean isStopped, int bufferedBytes) {}

@@ -19,18 +19,21 @@ import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * Turns a header and a message into what the socket takes: buffers, and between them regions of
- * files that are never read into memory.
+ * Encodes a header and a message for the socket: as buffers, interleaved with file regions that are
+ * never read into memory.
  */
 public final class FrameWriter implements Writable {
 
     /**
-     * Below this a read into the frame's buffer costs less than a system call of its own, and keeps
-     * header and records in one packet.
+     * Below this size, copying into the frame's buffer is cheaper than a separate system call, and
+     * keeps the header and the records in one packet.
      */
     private static final int COPY_BELOW_BYTES = 32 * 1024;
 
-    /** What one frame may copy, so that a fetch of a thousand partitions stays small in memory. */
+    /**
+     * The most that one frame may copy, so that a fetch of a thousand partitions uses little
+     * memory.
+     */
     private static final int COPIED_BYTES_MAX = 1024 * 1024;
 
     /** The heap that a part takes until it is sent: its object, and its entry in Netty's queue. */

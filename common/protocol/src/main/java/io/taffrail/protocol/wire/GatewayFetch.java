@@ -2,7 +2,7 @@ package io.taffrail.protocol.wire;
 
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
@@ -41,7 +41,7 @@ public record GatewayFetch(long lockMs) {
                         || (lockMs > 0 && lockMs <= ShareConfigs.LOCK_MS_MAX)
                 ? null
                 : new Rejected(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "a lock duration of %d ms is out of range: use 1 to %d"
                                 .formatted(lockMs, ShareConfigs.LOCK_MS_MAX));
     }

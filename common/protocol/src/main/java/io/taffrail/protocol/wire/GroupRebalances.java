@@ -1,14 +1,13 @@
 package io.taffrail.protocol.wire;
 
 /**
- * The rebalances of a group in the last 20 minutes, as its coordinator saw them.
- *
- * @param timeouts how many of them began because a member was not heard of in time
- * @param sinceMs when the first began, in milliseconds since 1970
+ * A group's rebalances in the last 20 minutes, as seen by its coordinator.
+ * @param timeouts how many of them were caused by a member's timeout
+ * @param sinceMs when the first began, in epoch milliseconds
  * @param lastMs when the last began
- * @param cause of the last one; of the last timeout when there were any
- * @param client the client id of the member that caused it; empty when there is none
- * @param timeoutMs the time that the member had; 0 without a timeout
+ * @param cause the cause of the last timeout, or of the last rebalance if there was no timeout
+ * @param client the client id of the member that caused it; empty if there is none
+ * @param timeoutMs the timeout that the member exceeded; 0 if there was no timeout
  */
 public record GroupRebalances(
         String group,
@@ -20,7 +19,9 @@ public record GroupRebalances(
         String client,
         long timeoutMs) {
 
-    /** Why a rebalance began. The order is that of the wire: add new ones at the end. */
+    /**
+     * Why a rebalance began. The ordinal is the code on the wire, so add new constants at the end.
+     */
     public enum Cause {
         /** Anything else, such as new partitions. */
         OTHER,
@@ -32,14 +33,14 @@ public record GroupRebalances(
         SESSION_TIMEOUT,
         /** A member did not poll within {@code max.poll.interval.ms}, and left. */
         POLL_TIMEOUT,
-        /** A member did not rejoin, or give partitions up, within its rebalance timeout. */
+        /** A member did not rejoin, or revoke partitions, within its rebalance timeout. */
         REBALANCE_TIMEOUT;
 
         public boolean isTimeout() {
             return this == SESSION_TIMEOUT || this == POLL_TIMEOUT || this == REBALANCE_TIMEOUT;
         }
 
-        /** A cause that this build does not know is another one. */
+        /** An unknown code maps to OTHER. */
         static Cause of(int number) {
             Cause[] all = values();
             return number >= 0 && number < all.length ? all[number] : OTHER;

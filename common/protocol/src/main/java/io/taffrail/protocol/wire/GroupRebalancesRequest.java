@@ -4,7 +4,7 @@ import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import org.apache.kafka.common.protocol.Message;
 
-/** Asks a gateway for the {@link GroupRebalances} of its groups. Version 0: no fields. */
+/** Requests the {@link GroupRebalances} of a gateway's groups. Version 0: no fields. */
 public final class GroupRebalancesRequest extends FieldMessage {
 
     public GroupRebalancesRequest() {

@@ -3,13 +3,12 @@ package io.taffrail.protocol.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the cluster's history, as the controllers tell it.
- *
- * @param id rises with time
+ * One entry of the cluster's history, as returned by the controllers.
+ * @param id increases over time
  * @param resourceName such as {@code orders-0} or {@code 2}
- * @param reason why, in the metadata's words, or null
- * @param beforeJson null when there was nothing before
- * @param afterJson null when there is nothing left
+ * @param reason the reason as recorded in the metadata, or null
+ * @param beforeJson null if the resource did not exist before
+ * @param afterJson null if the resource no longer exists
  */
 public record HistoryLine(
         long id,

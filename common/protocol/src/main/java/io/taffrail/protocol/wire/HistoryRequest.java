@@ -5,7 +5,7 @@ import io.taffrail.kernel.metadata.FieldWriter;
 import org.apache.kafka.common.protocol.Message;
 
 /**
- * Asks a controller for lines of the history. Version 0: the fields of {@link HistoryQuery} in
+ * Requests history entries from a controller. Version 0: the fields of {@link HistoryQuery} in
  * order, as numbers and nullable texts.
  */
 public final class HistoryRequest extends FieldMessage {

@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines of the history, newest first. Version 0: error code (0 none), nullable text why, a list of
+ * History entries, newest first. Version 0: error code (0 none), nullable error message, a list of
  * the fields of {@link HistoryLine}.
  */
 public final class HistoryResponse extends FieldMessage {

@@ -1,9 +1,8 @@
 package io.taffrail.protocol.wire;
 
 /**
- * What became of a {@link KeyedWrite} whose records are committed.
- *
- * @param isRepeated whether an earlier request with the key has written them
- * @param places where they are, in the form in which gateways keep it
+ * The result of a {@link KeyedWrite} whose records are committed.
+ * @param isRepeated whether an earlier request with the same key wrote them
+ * @param places the records' positions, in the format in which gateways store them
  */
 public record KeyedOutcome(boolean isRepeated, byte[] places) {}

@@ -3,12 +3,10 @@ package io.taffrail.protocol.wire;
 import io.taffrail.protocol.records.KeyHash;
 
 /**
- * Records that are written once, however often they are sent, since their sender gave them an
- * idempotency key.
- *
- * @param partition of the topic of idempotency keys: the one that has this key
- * @param key stands for the key, for whose it is, and for what it is good for
- * @param fingerprint stands for the request: a repetition has the same
- * @param content the records and where they go, in the form in which gateways pass them on
+ * Records with an idempotency key, which are written once however often they are sent.
+ * @param partition the partition of the idempotency key topic that stores this key
+ * @param key a hash of the key, its owner and its scope
+ * @param fingerprint a hash of the request, which is the same for a retry
+ * @param content the records and their destinations, in the format in which gateways forward them
  */
 public record KeyedWrite(int partition, KeyHash key, KeyHash fingerprint, byte[] content) {}

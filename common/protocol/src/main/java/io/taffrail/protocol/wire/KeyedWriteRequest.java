@@ -6,7 +6,7 @@ import io.taffrail.protocol.records.KeyHash;
 import org.apache.kafka.common.protocol.Message;
 
 /**
- * Passes a {@link KeyedWrite} on to the gateway that has its key. Version 0: partition, the two
+ * Forwards a {@link KeyedWrite} to the gateway that owns its key. Version 0: partition, the two
  * halves of the key's hash, those of the fingerprint, and the content.
  */
 public final class KeyedWriteRequest extends FieldMessage {

@@ -6,8 +6,8 @@ import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link KeyedOutcome} on the wire. Version 0: error code (0 none), message, whether the write
- * was repeated, and the places of its records. Beside an error the last two say nothing.
+ * Encodes a {@link KeyedOutcome}. Version 0: error code (0 none), message, whether the write was a
+ * duplicate, and the positions of its records. After an error the last two are meaningless.
  */
 public final class KeyedWriteResponse extends FieldMessage {
 

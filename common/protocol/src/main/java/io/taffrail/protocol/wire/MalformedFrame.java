@@ -1,6 +1,6 @@
 package io.taffrail.protocol.wire;
 
-/** Bytes that are no request: the connection that sent them is closed with this message. */
+/** The input is not a valid frame. Its connection is closed with this message. */
 public final class MalformedFrame extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -5,14 +5,14 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * A mark of our own in Kafka's EndTxn: the answer waits until every partition has the marker of the
- * transaction, so that a client that reads committed records next sees them. Without it the answer
- * leaves when the outcome is decided, as Kafka's clients expect. Coordinators that do not know the
- * mark pass over it.
+ * A Taffrail tagged field in EndTxn: the response waits until every partition has the transaction's
+ * marker, so that a subsequent {@code read_committed} fetch sees the records. Without it, the
+ * response is sent once the outcome is decided, as Kafka's clients expect. Older coordinators
+ * ignore the tag.
  */
 public final class MarkersAwaited {
 
-    /** Far from the numbers that Kafka gives to its own fields. */
+    /** Far above the tags that Kafka assigns. */
     private static final int TAG = 10_000;
 
     private MarkersAwaited() {}

@@ -3,12 +3,11 @@ package io.taffrail.protocol.wire;
 import java.util.List;
 
 /**
- * How far a partition's replicas have got at one moment, as its leader knows it.
- *
- * @param leaderEpoch of the leadership that says so
- * @param endOffset after the last record in the leader's log
- * @param syncedOffset after the last record that is on the leader's disk
- * @param highWatermark after the last record that consumers may read
+ * A snapshot of a partition's replication progress, as known to its leader.
+ * @param leaderEpoch the epoch of the reporting leader
+ * @param endOffset the leader's log end offset
+ * @param syncedOffset the offset after the last record that is synced to the leader's disk
+ * @param highWatermark the offset after the last record that consumers may read
  */
 public record PartitionStanding(
         int leaderEpoch,
@@ -18,8 +17,8 @@ public record PartitionStanding(
         List<Follower> followers) {
 
     /**
-     * @param endOffset after the last record that it has on its disk: what it has asked for since;
-     *     -1 before it has fetched from this leader
+     * @param endOffset the offset after the last record on its disk, which is its latest fetch
+     * offset; -1 before it has fetched from this leader
      */
     public record Follower(int id, long endOffset) {}
 }

@@ -4,7 +4,10 @@ import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import org.apache.kafka.common.protocol.Message;
 
-/** Asks a leader for a {@link PartitionStanding}. Version 0: text, the topic; number, which one. */
+/**
+ * Requests a {@link PartitionStanding} from a leader. Version 0: text, the topic; number, the
+ * partition.
+ */
 public final class PartitionStandingRequest extends FieldMessage {
 
     private String topic = "";

@@ -7,8 +7,8 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Message;
 
 /**
- * {@link PartitionStanding} on the wire. Version 0: error code (0 none) and the standing's fields
- * in order, which say nothing beside an error.
+ * Encodes a {@link PartitionStanding}. Version 0: error code (0 none) and the status fields in
+ * order, which are meaningless after an error.
  */
 public final class PartitionStandingResponse extends FieldMessage {
 

@@ -2,17 +2,16 @@ package io.taffrail.protocol.wire;
 
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One action on a group's progress in partitions of one topic. It needs no session.
- *
  * @param millis the delay of a release, or the lock duration of a renewal; {@link #BY_SETTING} uses
- *     the group's setting
- * @param reason of a rejection, for the dead letter
+ * the group's setting
+ * @param reason the reason for a rejection, for the dead letter
  */
 public record QueueCommand(
         String group,
@@ -75,14 +74,14 @@ public record QueueCommand(
         long max = action == Action.RENEW ? ShareConfigs.LOCK_MS_MAX : ShareConfigs.DELAY_MS_MAX;
         if (millis != BY_SETTING && (millis < min || millis > max)) {
             return new Rejected(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "a duration of %d ms is out of range: use %d to %d"
                             .formatted(millis, min, max));
         }
         return reason == null || reason.length() <= REASON_LENGTH_MAX
                 ? null
                 : new Rejected(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "the reason has %d characters, but the limit is %d: shorten it"
                                 .formatted(reason.length(), REASON_LENGTH_MAX));
     }

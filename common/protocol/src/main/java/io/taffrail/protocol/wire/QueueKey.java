@@ -7,7 +7,7 @@ import java.util.UUID;
 /** One group's progress in one partition, which Kafka calls a share-partition. */
 public record QueueKey(String group, UUID topicId, int partition) {
 
-    /** In place of a partition: the record of how many the topic had when the group started. */
+    /** A pseudo-partition that records the topic's partition count when the group started. */
     public static final int WHOLE_TOPIC = -1;
 
     public QueueKey wholeTopic() {

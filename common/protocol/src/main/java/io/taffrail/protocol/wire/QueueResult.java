@@ -1,7 +1,7 @@
 package io.taffrail.protocol.wire;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import io.taffrail.protocol.errors.ErrorTable;
@@ -26,7 +26,7 @@ public record QueueResult(
         return new QueueResult(error, false, null);
     }
 
-    public static QueueResult failed(Rejection reason, String message) {
+    public static QueueResult failed(ErrorCode reason, String message) {
         return failed(new Rejected(reason, message));
     }
 
@@ -38,7 +38,7 @@ public record QueueResult(
                 .orElse(null);
     }
 
-    public boolean hasFailedWith(Rejection reason) {
+    public boolean hasFailedWith(ErrorCode reason) {
         return error != null && error.reason() == reason;
     }
 
@@ -63,7 +63,7 @@ public record QueueResult(
     }
 
     static @Nullable Rejected readError(FieldReader in) {
-        Rejection reason = ErrorTable.rejection((short) in.integer());
+        ErrorCode reason = ErrorTable.rejection((short) in.integer());
         return reason == null ? null : new Rejected(reason, in.text());
     }
 }

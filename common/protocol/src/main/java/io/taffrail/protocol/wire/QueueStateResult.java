@@ -1,7 +1,7 @@
 package io.taffrail.protocol.wire;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent")
 public record QueueStateResult(@Nullable Rejected error, byte[] state) {
 
-    public static QueueStateResult failed(Rejection reason, String message) {
+    public static QueueStateResult failed(ErrorCode reason, String message) {
         return new QueueStateResult(new Rejected(reason, message), new byte[0]);
     }
 }

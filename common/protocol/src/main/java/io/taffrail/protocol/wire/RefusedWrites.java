@@ -1,14 +1,13 @@
 package io.taffrail.protocol.wire;
 
 /**
- * Writes to a topic that a broker refuses for one reason, and that the producer cannot help: a full
+ * The writes to a topic that a broker rejects for one reason outside the producer's control: a full
  * disk, or too few in-sync replicas.
- *
- * @param reason in the words of Kafka's errors, such as {@code NOT_ENOUGH_REPLICAS}
- * @param count since it began
- * @param sinceMs when the first was refused, in milliseconds since 1970; half a minute without a
- *     refusal ends the period
- * @param message what the last producer was told
+ * @param reason the name of the Kafka error, such as {@code NOT_ENOUGH_REPLICAS}
+ * @param count the rejections in the current period
+ * @param sinceMs when the period began, in epoch milliseconds; it ends after 30 seconds without a
+ * rejection
+ * @param message the error message of the latest rejection
  */
 public record RefusedWrites(
         String topic, String reason, long count, long sinceMs, String message) {}

@@ -4,7 +4,7 @@ import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import org.apache.kafka.common.protocol.Message;
 
-/** Asks a broker for the {@link RefusedWrites} of the last 30 seconds. Version 0: no fields. */
+/** Requests a broker's {@link RefusedWrites} of the last 30 seconds. Version 0: no fields. */
 public final class RefusedWritesRequest extends FieldMessage {
 
     public RefusedWritesRequest() {

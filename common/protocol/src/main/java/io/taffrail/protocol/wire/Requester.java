@@ -3,13 +3,14 @@ package io.taffrail.protocol.wire;
 import io.taffrail.kernel.access.Caller;
 
 /**
- * Whose request it is that a node sends on to another.
- *
- * @param clientId as the client calls itself, or empty
+ * The client on whose behalf a node forwards a request.
+ * @param clientId the client's id, or empty
  */
 public record Requester(Caller caller, String clientId) {
 
-    /** Whether the other node has to be told, since it is not the node that sends. */
+    /**
+     * Whether the requester is a client rather than a node, so that its identity must be forwarded.
+     */
     public boolean isClient() {
         return !caller.isNode();
     }

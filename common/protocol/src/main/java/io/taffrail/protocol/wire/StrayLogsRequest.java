@@ -8,7 +8,7 @@ import org.apache.kafka.common.protocol.Message;
 /** A request about a broker's stray logs. Version 0: action, path, topic id, partition. */
 public final class StrayLogsRequest extends FieldMessage {
 
-    /** The order is that of the numbers on the wire. */
+    /** The ordinal is the code on the wire. */
     public enum Action {
         COUNT,
         LIST,

@@ -21,7 +21,9 @@ import io.taffrail.kernel.runtime.WakeUps;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Which sockets to use: Linux's epoll where it is there, since it sends files by itself. */
+/**
+ * Selects the Netty transport: Linux's epoll where available, because it calls sendfile natively.
+ */
 public final class Transport {
 
     private Transport() {}
@@ -40,7 +42,7 @@ public final class Transport {
                         return super.shutdownGracefully(quietPeriod, timeout, unit);
                     }
                 };
-        // A loop that a failure has ended takes no more work, and its thread may wait for ever.
+        // A loop that has failed accepts no more work, although its thread may wait forever.
         group.forEach(loop -> OwnProcess.needs(name, loop::isShuttingDown, isToldToEnd::get));
         return group;
     }

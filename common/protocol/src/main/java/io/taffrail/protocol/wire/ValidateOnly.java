@@ -6,14 +6,14 @@ import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * A tagged field of our own for DeleteTopics, AlterPartitionReassignments and ElectLeaders, which
+ * A Taffrail tagged field for DeleteTopics, AlterPartitionReassignments and ElectLeaders, which
  * Kafka defines without a validate-only flag: the controller decides the request and discards the
  * result. An older controller would ignore the tag and apply the request, so it may be sent only
  * from {@link RulesLevels#VALIDATE_ONLY} on.
  */
 public final class ValidateOnly {
 
-    /** Far from the numbers that Kafka gives to its own fields. */
+    /** Far above the tags that Kafka assigns. */
     private static final int TAG = 10_000;
 
     private ValidateOnly() {}

@@ -1,6 +1,6 @@
 /**
- * Frames and messages: the catalogue of APIs, reading a request from bytes, writing a response to
- * the socket. Stateless, so it runs on whichever thread calls it.
+ * Frames and messages: the API catalogue, and the decoding and encoding of requests and responses.
+ * Stateless, so it runs on the calling thread.
  */
 @NullMarked
 package io.taffrail.protocol.wire;

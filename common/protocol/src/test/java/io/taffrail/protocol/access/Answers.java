@@ -12,14 +12,13 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a request under its rule.
- *
- * @param asked what the handler was asked; null when it was not
- * @param answer as its sender gets it
+ * The outcome of a request under its authorization rule.
+ * @param asked the request that reached the handler, or null if none did
+ * @param answer the response as the client receives it
  */
 record Answers(@Nullable ApiMessage asked, ApiMessage answer, short version) {
 
-    /** With a handler that answers without a word. */
+    /** Uses a handler that returns an empty response. */
     static Answers to(ApiMessage request, int version, Access access) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         return to(request, version, access, MetadataImage.EMPTY, api.messageType.newResponse());
@@ -50,7 +49,7 @@ record Answers(@Nullable ApiMessage asked, ApiMessage answer, short version) {
         return new Answers(seen.get(), answer, (short) version);
     }
 
-    /** As Kafka's clients count them, after the way over the wire. */
+    /** The error counts as Kafka's clients compute them, after serialization. */
     Map<Errors, Integer> errors() {
         return AbstractResponse.parseResponse(
                         ApiKeys.forId(answer.apiKey()),

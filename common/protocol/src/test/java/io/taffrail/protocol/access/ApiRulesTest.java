@@ -25,12 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each API with the rights that it needs: without one of them it is refused, with all it is done.
+ * Tests each API with its required permissions: it is rejected if one is missing, and served with
+ * all of them.
  */
 class ApiRulesTest {
 
     /**
-     * What no listener answers: transactions, streams groups, and what only Kafka's brokers say.
+     * APIs that no listener serves: transactions, streams groups, and those that only Kafka's
+     * brokers send.
      */
     private static final Set<ApiKeys> UNANSWERED =
             EnumSet.of(
@@ -68,7 +70,7 @@ class ApiRulesTest {
                     ApiKeys.STREAMS_GROUP_DESCRIBE);
 
     @Test
-    void everyApiHasARuleUnlessNoListenerAnswersIt() {
+    void everyApiHasARuleUnlessNoListenerServesIt() {
         List<String> open =
                 ApiCatalog.all().stream()
                         .filter(api -> ApiRules.find(api.key()) == null)
@@ -102,7 +104,7 @@ class ApiRulesTest {
     }
 
     @Test
-    void aNodeDoesNotStartWithAnApiThatWouldBeOpenToEverybody() {
+    void aNodeDoesNotStartWithAnUnprotectedApi() {
         ApiHandler unruled =
                 new ApiHandler() {
                     @Override
@@ -124,7 +126,7 @@ class ApiRulesTest {
 
     @ParameterizedTest
     @MethodSource("io.taffrail.protocol.access.RuledRequests#all")
-    void withoutOneOfItsRightsARequestIsRefused(RuledRequests.Row row) {
+    void aRequestIsRejectedIfOnePermissionIsMissing(RuledRequests.Row row) {
         for (int missing = 0; missing < row.rights().length; missing++) {
             String[] others = others(row.rights(), missing);
 
@@ -146,7 +148,7 @@ class ApiRulesTest {
 
     @ParameterizedTest
     @MethodSource("io.taffrail.protocol.access.RuledRequests#all")
-    void withItsRightsARequestIsDoneAsItIs(RuledRequests.Row row) {
+    void anAuthorizedRequestIsPassedOnUnchanged(RuledRequests.Row row) {
         Answers answers = Answers.to(row.request().get(), row.version(), Rights.of(row.rights()));
 
         assertThat(answers.asked()).isEqualTo(row.request().get());
@@ -155,7 +157,7 @@ class ApiRulesTest {
     }
 
     @Test
-    void clientsThatAreNotKnownYetMayAskWhatTheyNeedToSignIn() {
+    void unauthenticatedClientsMayUseTheAuthenticationApis() {
         for (ApiKeys api :
                 List.of(
                         ApiKeys.API_VERSIONS,

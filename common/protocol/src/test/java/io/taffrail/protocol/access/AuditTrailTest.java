@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class AuditTrailTest {
 
-    /** The controller records these as changes of the metadata. */
+    /** The controller records these as metadata changes. */
     private static final String METADATA =
             "(CREATE|DELETE)_(TOPICS|ACLS)|CREATE_PARTITIONS|.*ALTER_.*|ELECT_LEADERS|UNREGISTER_BROKER|UPDATE_FEATURES|BROKER_.*|ALLOCATE_PRODUCER_IDS|ENVELOPE";
 

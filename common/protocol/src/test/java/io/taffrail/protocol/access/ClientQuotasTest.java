@@ -22,23 +22,23 @@ class ClientQuotasTest {
     private long nowMs = -5_000;
 
     @Test
-    void withoutAQuotaNobodyWaits() {
+    void withoutAQuotaNoClientIsThrottled() {
         assertThat(quotas.areSet()).isFalse();
         assertThat(produce("alice", "app", 1e12)).isZero();
         assertThat(quotas.size()).isZero();
     }
 
     @Test
-    void whatIsAboveTheAverageOfTenSecondsIsWaitedOff() {
+    void usageAboveTheTenSecondAverageIsThrottled() {
         limit(new QuotaEntity("alice", null, null), PRODUCER_BYTE_RATE, 1_000);
 
         assertThat(produce("alice", "app", 10_000)).isZero();
         assertThat(produce("alice", "app", 5_000)).isEqualTo(5_000);
     }
 
-    /** Whoever waits as long as told sends no more than the quota in the long run. */
+    /** A client that honours its throttle times stays within the quota in the long run. */
     @Test
-    void aClientThatWaitsAsToldKeepsToItsQuota() {
+    void aClientThatHonoursThrottleTimesStaysWithinItsQuota() {
         for (int seed = 0; seed < 20; seed++) {
             var random = new Random(seed);
             double perSecond = 1_000 + random.nextInt(100_000);
@@ -68,7 +68,7 @@ class ClientQuotasTest {
     }
 
     @Test
-    void aDefaultIsOneQuotaForEach() {
+    void aDefaultQuotaAppliesToEachEntitySeparately() {
         limit(new QuotaEntity(null, QuotaEntity.DEFAULT, null), CONSUMER_BYTE_RATE, 1_000);
 
         assertThat(count("alice", "one", CONSUMER_BYTE_RATE, 10_000)).isZero();
@@ -77,14 +77,14 @@ class ClientQuotasTest {
     }
 
     @Test
-    void noWaitForRequestTimeIsLongerThanASecond() {
+    void requestTimeThrottlingIsLimitedToOneSecond() {
         limit(new QuotaEntity("alice", null, null), REQUEST_PERCENTAGE, 0.01);
 
         assertThat(count("alice", "app", REQUEST_PERCENTAGE, 1e6)).isEqualTo(1_000);
     }
 
     @Test
-    void partitionsAreCreatedInABurstAndWaitedForAfterwards() {
+    void partitionsAreCreatedInABurstAndThrottledAfterwards() {
         limit(new QuotaEntity("alice", null, null), CONTROLLER_MUTATION_RATE, 2);
 
         assertThat(count("alice", "app", CONTROLLER_MUTATION_RATE, 22)).isZero();
@@ -95,7 +95,7 @@ class ClientQuotasTest {
     }
 
     @Test
-    void anAddressConnectsAsOftenAsItsQuotaSays() {
+    void anAddressConnectsAtMostAtItsQuotaRate() {
         limit(new QuotaEntity(null, null, "10.0.0.7"), CONNECTION_CREATION_RATE, 1);
 
         int taken = 0;
@@ -108,7 +108,7 @@ class ClientQuotasTest {
     }
 
     @Test
-    void clientsThatAreGoneAreForgotten() {
+    void inactiveClientsExpire() {
         limit(new QuotaEntity(null, QuotaEntity.DEFAULT, null), PRODUCER_BYTE_RATE, 1_000);
         for (int i = 0; i < 1_000; i++) {
             produce("alice", "app-" + i, 1);

@@ -34,7 +34,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** Rules at a listener. */
+/** Authorization at a listener. */
 class GuardTest {
 
     private static final AccessSettings WITH_ACLS = new AccessSettings(true, Set.of(), false);
@@ -52,7 +52,7 @@ class GuardTest {
             new AccessRules(WITH_ACLS, AccessImage.EMPTY.with(mayRead));
 
     @Test
-    void aRightThatIsWithdrawnIsMissingFromTheNextRequestOnAndThatIsCounted() throws Exception {
+    void aRevokedPermissionAppliesFromTheNextRequestAndTheDenialIsCounted() throws Exception {
         var router = new ApiRouter();
         router.add(
                 List.of(

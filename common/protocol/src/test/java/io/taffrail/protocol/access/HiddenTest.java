@@ -31,11 +31,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** What one may not see is not in a list of all. */
+/** Listings omit the resources that the caller may not describe. */
 class HiddenTest {
 
     @Test
-    void aListOfAllTopicsHasThoseThatOneMayDescribe() {
+    void aListOfAllTopicsHasOnlyThoseThatTheCallerMayDescribe() {
         var all = new MetadataResponseData();
         Stream.of("orders", "secrets")
                 .forEach(name -> all.topics().add(new MetadataResponseTopic().setName(name)));
@@ -52,7 +52,7 @@ class HiddenTest {
     }
 
     @Test
-    void aListOfGroupsHasThoseThatOneMayDescribeUnlessOneMayDescribeTheCluster() {
+    void aListOfGroupsIsFilteredUnlessTheCallerMayDescribeTheCluster() {
         assertThat(groups("READ GROUP shop")).containsExactly("shop");
         assertThat(groups(onCluster(Operation.DESCRIBE))).containsExactly("shop", "secret");
     }
@@ -69,7 +69,7 @@ class HiddenTest {
     }
 
     @Test
-    void allOffsetsOfAGroupAreThoseOfTopicsThatOneMayDescribe() {
+    void allOffsetsOfAGroupIncludeOnlyTopicsThatTheCallerMayDescribe() {
         var all =
                 new OffsetFetchResponseData()
                         .setGroups(
@@ -100,7 +100,7 @@ class HiddenTest {
     }
 
     @Test
-    void offsetsThatAreAskedForByNameAreRefusedByName() {
+    void offsetsRequestedByNameAreRejectedByName() {
         var shop = new OffsetFetchResponseGroup().setGroupId("shop");
         var request =
                 new OffsetFetchRequestData()
@@ -161,7 +161,7 @@ class HiddenTest {
     }
 
     @Test
-    void whoMayCreateATopicSeesItsSettingsWithARightToThem() {
+    void theCreatorOfATopicSeesItsSettingsOnlyWithPermission() {
         assertThat(created("CREATE TOPIC orders").numPartitions()).isEqualTo(-1);
         assertThat(created("CREATE TOPIC orders").topicConfigErrorCode())
                 .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Quotas at a listener, whose time the test sets. */
+/** Quotas at a listener, with a clock that the test controls. */
 class MeterTest {
 
     private static final long WORK_MS = 10;
@@ -119,7 +119,7 @@ class MeterTest {
     }
 
     @Test
-    void aClientAboveItsQuotaIsToldHowLongToWaitAndNotReadUntilThen() {
+    void aClientAboveItsQuotaGetsAThrottleTimeAndIsMutedUntilItEnds() {
         limit(new QuotaEntity("ANONYMOUS", null, null), QuotaKey.REQUEST_PERCENTAGE, 0.0995);
         try (var client = new NodeClient(ClientConfig.named("app"))) {
             assertThat(ask(client)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(50);
@@ -156,7 +156,7 @@ class MeterTest {
     }
 
     @Test
-    void whatANodeAsksForOthersIsCountedWhereTheyCameIn() {
+    void forwardedRequestsAreCountedOnlyAtTheNodeThatReceivedThem() {
         limit(new QuotaEntity("ANONYMOUS", null, null), QuotaKey.REQUEST_PERCENTAGE, 0.01);
         try (var node = new NodeClient(ClientConfig.named("gateway-7@12"))) {
             assertThat(ask(node)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(0);
@@ -164,7 +164,7 @@ class MeterTest {
     }
 
     @Test
-    void aConnectionTooManyIsClosedUnlessItIsANodes() {
+    void aConnectionAboveTheLimitIsClosedUnlessItIsFromANode() {
         limit(new QuotaEntity(null, null, "127.0.0.1"), QuotaKey.CONNECTION_CREATION_RATE, 0.1);
         try (var first = new NodeClient(ClientConfig.named("first"));
                 var second = new NodeClient(ClientConfig.named("second"));
@@ -177,7 +177,7 @@ class MeterTest {
     }
 
     @Test
-    void theUseOfEverNewClientIdsIsRememberedWithinALimit() {
+    void usageOfManyDistinctClientIdsIsTrackedWithinALimit() {
         limit(new QuotaEntity(null, "", null), QuotaKey.PRODUCER_BYTE_RATE, 1_000);
         var quotas = new ClientQuotas(() -> image);
 
@@ -193,7 +193,7 @@ class MeterTest {
         image = image.with(entity, key.wireName(), value);
     }
 
-    /** The time to wait that the answer tells. */
+    /** Returns the throttle time of the response. */
     private CompletableFuture<Integer> ask(NodeClient client) {
         return client.send(
                         new NodeAddress("127.0.0.1", server.port()),

@@ -30,7 +30,7 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Requests about the first partition of each of some topics. */
+/** Requests for the first partition of each given topic. */
 final class Requests {
 
     private Requests() {}

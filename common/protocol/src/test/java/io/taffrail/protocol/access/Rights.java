@@ -12,7 +12,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.ResourcePattern;
 import java.util.Set;
 
-/** Alice, with the ACLs that a test gives her. */
+/** The user alice, with the ACLs that a test grants. */
 final class Rights {
 
     static final Principal ALICE = Principal.user("alice");
@@ -20,7 +20,7 @@ final class Rights {
     private Rights() {}
 
     /**
-     * @param rights as in {@code READ TOPIC orders}
+     * @param rights such as {@code READ TOPIC orders}
      */
     static Access of(String... rights) {
         AccessImage image = AccessImage.EMPTY;

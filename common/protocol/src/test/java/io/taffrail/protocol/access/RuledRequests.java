@@ -62,13 +62,13 @@ import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A request of each API that needs rights, with these. */
+/** A request of each API that requires permissions, with those permissions. */
 final class RuledRequests {
 
     private RuledRequests() {}
 
     /**
-     * @param denial how it is answered without one of its rights
+     * @param denial the error if one of its permissions is missing
      */
     record Row(int version, Supplier<ApiMessage> request, Errors denial, String... rights) {
 

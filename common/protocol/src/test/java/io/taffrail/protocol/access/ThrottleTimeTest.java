@@ -12,7 +12,7 @@ class ThrottleTimeTest {
 
     @ParameterizedTest
     @EnumSource
-    void anAnswerWithATimeToWaitCanBeWrittenInEveryVersion(ApiKeys api) {
+    void aResponseWithAThrottleTimeCanBeWrittenInEveryVersion(ApiKeys api) {
         for (short version : api.allVersions()) {
             ApiMessage answer = api.messageType.newResponse();
 

@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** APIs that are about topics by name: each topic is judged by itself. */
+/** APIs that address topics by name. Each topic is authorized separately. */
 class TopicRulesTest {
 
     private static final int ROUNDS = 50;
@@ -46,7 +46,7 @@ class TopicRulesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void whatIsAllowedIsAskedForAndTheRestIsRefusedByName(Row row) {
+    void authorizedTopicsArePassedOnAndTheRestAreRejectedByName(Row row) {
         var random = new Random(25);
         for (int round = 0; round < ROUNDS; round++) {
             var topics = new ArrayList<String>();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class CoordinatorShardsTest {
 
     @Test
-    void aGroupIsWhereKafkaLooksForIt() {
+    void aGroupMapsToTheSamePartitionAsInKafka() {
         var random = new Random(5);
         for (int i = 0; i < 10_000; i++) {
             String group = Integer.toString(random.nextInt(), 36);
@@ -20,7 +20,7 @@ class CoordinatorShardsTest {
     }
 
     @Test
-    void theHashWithoutAnAbsoluteValueIsAShardToo() {
+    void theMinimumHashCodeMapsToAValidPartition() {
         String group = "polygenelubricants";
         assertThat(group.hashCode()).isEqualTo(Integer.MIN_VALUE);
 

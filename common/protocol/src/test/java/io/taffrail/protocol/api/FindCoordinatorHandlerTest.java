@@ -21,7 +21,10 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** Two gateways and ten shards: even ones are gateway 1000's, odd ones gateway 1001's. */
+/**
+ * Two gateways and ten coordinator partitions: gateway 1000 owns the even ones, and gateway 1001
+ * the odd ones.
+ */
 class FindCoordinatorHandlerTest {
 
     private static final int SHARDS = 10;
@@ -29,7 +32,7 @@ class FindCoordinatorHandlerTest {
     private static final short SEVERAL_KEYS = 6;
 
     @Test
-    void aGroupsCoordinatorIsTheGatewayThatOwnsItsShard() {
+    void aGroupsCoordinatorIsTheGatewayThatOwnsItsPartition() {
         String group = "billing";
         int owner = 1000 + CoordinatorShards.shardOf(group, SHARDS) % 2;
 
@@ -42,7 +45,7 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void eachOfSeveralKeysIsAnsweredForItself() {
+    void eachOfSeveralKeysGetsItsOwnResult() {
         List<Coordinator> answers =
                 ask(SEVERAL_KEYS, CoordinatorShards.GROUP, "a", "", "b").coordinators();
 
@@ -53,7 +56,7 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void aGatewayThatSharesABrokersListenerIsNamedAsThatBroker() {
+    void aGatewayThatSharesABrokersListenerIsReportedAsThatBroker() {
         MetadataImage image =
                 image(true)
                         .evolve(new NodeRegistered(node(1, "host-1000")), 9)
@@ -70,7 +73,7 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void whatIsNotCoordinatedIsRefusedForGood() {
+    void anUnsupportedKeyTypeIsRejectedPermanently() {
         Coordinator answer =
                 ask(SEVERAL_KEYS, CoordinatorShards.SHARE, "x").coordinators().getFirst();
 
@@ -79,7 +82,7 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void transactionsWaitForTheLevelThatHasThem() {
+    void transactionsRequireTheirFeatureLevel() {
         FindCoordinatorResponseData answer = ask(ONE_KEY, CoordinatorShards.TRANSACTION, "x");
 
         assertThat(Errors.forCode(answer.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
@@ -87,7 +90,7 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void librdkafkaStopsAskingForACoordinatorOfTransactions() {
+    void librdkafkaGetsAFatalErrorForAnUnsupportedTransactionCoordinator() {
         FindCoordinatorResponseData answer = ask((short) 2, CoordinatorShards.TRANSACTION, "x");
 
         assertThat(Errors.forCode(answer.errorCode()))
@@ -96,7 +99,7 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void successHasTheMessageThatKafkaGives() {
+    void successHasTheSameMessageAsInKafka() {
         assertThat(ask((short) 2, CoordinatorShards.GROUP, "a").errorMessage()).isEqualTo("NONE");
         assertThat(ask((short) 0, CoordinatorShards.GROUP, "a").errorMessage()).isEmpty();
         assertThat(ask(SEVERAL_KEYS, CoordinatorShards.GROUP, "a").coordinators().getFirst())
@@ -105,13 +108,13 @@ class FindCoordinatorHandlerTest {
     }
 
     @Test
-    void aKindThatDoesNotExistIsRefused() {
+    void anUnknownKeyTypeIsRejected() {
         assertThat(Errors.forCode(ask(ONE_KEY, (byte) 9, "x").errorCode()))
                 .isEqualTo(Errors.INVALID_REQUEST);
     }
 
     @Test
-    void withoutTheTopicOrAnOwnerThereIsNoneYet() {
+    void withoutTheTopicOrAnOwnerNoCoordinatorIsAvailable() {
         for (MetadataImage image : List.of(MetadataImage.EMPTY, image(false))) {
             FindCoordinatorResponseData answer =
                     FindCoordinatorHandler.answer(

@@ -31,7 +31,7 @@ class ListenersTest {
                             3);
 
     @Test
-    void whoeverComesInByAListenerIsToldTheAddressesOfThatListener() {
+    void aClientGetsTheAddressesOfTheListenerThatItUses() {
         assertThat(Listeners.reachable(image, Endpoint.KAFKA))
                 .extracting(each -> each.endpoint().host())
                 .containsExactly("broker-1", "broker-2", "gateway");
@@ -42,7 +42,7 @@ class ListenersTest {
     }
 
     @Test
-    void nodesReachEachOtherByTheFirstListenerWhateverElseThereIs() {
+    void nodesAlwaysReachEachOtherThroughTheFirstListener() {
         assertThat(image.nodes())
                 .extracting(Listeners::kafkaEndpoint)
                 .extracting(Endpoint::listener)
@@ -50,7 +50,7 @@ class ListenersTest {
     }
 
     @Test
-    void aNodeIsShownOnlyWhereItListens() {
+    void aNodeIsListedOnlyForItsOwnListeners() {
         NodeImage second = image.node(2);
 
         assertThat(Listeners.shown(image, second, Endpoint.KAFKA)).isNotNull();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LoopbackAdviceTest {
 
     @Test
-    void aClientFromElsewhereThatIsSentToItselfIsSpokenOf() throws Exception {
+    void aRemoteClientThatGetsALoopbackAddressCausesAWarning() throws Exception {
         for (String host : List.of("localhost", "127.0.0.1", "::1")) {
             assertThat(advice("172.18.0.5", host))
                     .contains(
@@ -23,7 +23,7 @@ class LoopbackAdviceTest {
     }
 
     @Test
-    void whoCanFollowIsNot() throws Exception {
+    void aClientThatCanReachTheAddressCausesNoWarning() throws Exception {
         assertThat(advice("127.0.0.1", "localhost")).as("on this machine").isNull();
         assertThat(advice("172.18.0.5", "broker-1")).as("by a name").isNull();
     }

@@ -21,7 +21,7 @@ class NotCoordinatorHandlerTest {
     private static final short CODE = Errors.NOT_COORDINATOR.code();
 
     @Test
-    void aMemberIsToldToLookElsewhere() {
+    void aMemberGetsNotCoordinator() {
         var join = new JoinGroupRequestData().setGroupId("billing").setProtocolType("consumer");
         for (short version = 0; version <= 9; version++) {
             var answer = NotCoordinatorHandler.refusal(ApiKeys.JOIN_GROUP, version, join);
@@ -30,7 +30,7 @@ class NotCoordinatorHandlerTest {
     }
 
     @Test
-    void everyPartitionOfACommitIsRefused() {
+    void everyPartitionOfACommitIsRejected() {
         var commit =
                 new OffsetCommitRequestData()
                         .setGroupId("billing")
@@ -51,7 +51,7 @@ class NotCoordinatorHandlerTest {
     }
 
     @Test
-    void everyGroupOfADescriptionIsRefused() {
+    void everyGroupOfADescribeRequestIsRejected() {
         var describe = new DescribeGroupsRequestData().setGroups(List.of("billing", "audit"));
         var answer =
                 (DescribeGroupsResponseData)
@@ -62,7 +62,7 @@ class NotCoordinatorHandlerTest {
     }
 
     @Test
-    void everyVersionThatIsNamedIsAnswered() {
+    void everyAdvertisedVersionGetsAResponse() {
         for (ApiHandler handler : NotCoordinatorHandler.all()) {
             ApiKeys api = ApiKeys.forId(handler.range().key());
             for (short version = handler.range().min();

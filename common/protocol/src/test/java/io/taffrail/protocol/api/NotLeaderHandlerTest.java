@@ -23,7 +23,7 @@ class NotLeaderHandlerTest {
     private static final short CODE = Errors.NOT_LEADER_OR_FOLLOWER.code();
 
     @Test
-    void everyPartitionOfAProduceIsRefused() {
+    void everyPartitionOfAProduceIsRejected() {
         var answer =
                 (ProduceResponseData)
                         NotLeaderHandler.refusal(ApiKeys.PRODUCE, (short) 9, produce((short) -1));
@@ -33,13 +33,13 @@ class NotLeaderHandlerTest {
     }
 
     @Test
-    void aProducerThatWantsNoAnswerGetsNone() {
+    void aProduceWithoutAcksGetsNoResponse() {
         assertThat(NotLeaderHandler.refusal(ApiKeys.PRODUCE, (short) 9, produce((short) 0)))
                 .isNull();
     }
 
     @Test
-    void everyPartitionOfAFetchIsRefused() {
+    void everyPartitionOfAFetchIsRejected() {
         var fetch =
                 new FetchRequestData()
                         .setTopics(
@@ -56,7 +56,7 @@ class NotLeaderHandlerTest {
     }
 
     @Test
-    void everyVersionThatIsNamedIsAnswered() {
+    void everyAdvertisedVersionGetsAResponse() {
         for (ApiHandler handler : NotLeaderHandler.all()) {
             ApiKeys api = ApiKeys.forId(handler.range().key());
             for (short version = handler.range().min();

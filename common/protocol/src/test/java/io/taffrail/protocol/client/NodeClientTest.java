@@ -44,7 +44,7 @@ class NodeClientTest {
     }
 
     @Test
-    void speaksTheHighestVersionThatTheOtherSideNames() throws Exception {
+    void usesTheHighestVersionThatThePeerSupports() throws Exception {
         try (WireServer old = serverOf(0, 1)) {
             var address = new NodeAddress("127.0.0.1", old.port());
             client.send(
@@ -57,7 +57,7 @@ class NodeClientTest {
     }
 
     @Test
-    void manyRequestsAtOnceGetTheirOwnAnswers() throws Exception {
+    void concurrentRequestsGetTheirOwnResponses() throws Exception {
         try (WireServer server = serverOf(0, 2)) {
             var address = new NodeAddress("127.0.0.1", server.port());
             List<CompletableFuture<DescribeClusterResponseData>> answers = new ArrayList<>();
@@ -75,7 +75,7 @@ class NodeClientTest {
     }
 
     @Test
-    void whatIsAskedOfAClosedClientFailsAtOnceAlsoOnAConnectionThatWasOpen() throws Exception {
+    void aRequestOnAClosedClientFailsImmediatelyEvenIfItsConnectionWasOpen() throws Exception {
         try (WireServer server = serverOf(0, 2)) {
             var address = new NodeAddress("127.0.0.1", server.port());
             ask(client, address).get(10, TimeUnit.SECONDS);
@@ -94,7 +94,7 @@ class NodeClientTest {
     }
 
     @Test
-    void eachRequestNamesItsSenderAsItIsCalledAtThatMoment() throws Exception {
+    void eachRequestCarriesTheCurrentClientId() throws Exception {
         var name = new AtomicReference<>("before");
         try (WireServer server = serverOf(0, 2);
                 var renamed = new NodeClient(ClientConfig.named("renamed"), name::get)) {
@@ -123,7 +123,7 @@ class NodeClientTest {
     }
 
     @Test
-    void anAddressWhereNobodyListensIsToldAtOnceAndCanBeTriedAgain() throws Exception {
+    void aRefusedConnectionFailsImmediatelyAndCanBeRetried() throws Exception {
         int port = freePort();
         var address = new NodeAddress("127.0.0.1", port);
         assertThatThrownBy(() -> ask(address)).hasCauseInstanceOf(NodeUnavailable.class);
@@ -132,7 +132,7 @@ class NodeClientTest {
     }
 
     @RepeatedTest(20)
-    void aNodeThatGoesAwayFailsWhatWaitsForItAndIsFoundAgainWhenItIsBack() throws Exception {
+    void aLostNodeFailsPendingRequestsAndIsReconnectedWhenItReturns() throws Exception {
         WireServer silent = silentServer();
         var address = new NodeAddress("127.0.0.1", silent.port());
         var waiting =
@@ -146,7 +146,7 @@ class NodeClientTest {
     }
 
     @Test
-    void anAnswerThatDoesNotComeInTimeFailsAndItsConnectionIsLeft() throws Exception {
+    void aTimedOutRequestFailsAndItsConnectionIsAbandoned() throws Exception {
         try (WireServer silent = silentServer()) {
             var address = new NodeAddress("127.0.0.1", silent.port());
             assertGivenUpInTime(address);
@@ -154,7 +154,7 @@ class NodeClientTest {
     }
 
     @Test
-    void aNodeThatTakesTheConnectionAndHangsIsGivenUpInTheTimeOfTheRequest() throws Exception {
+    void aNodeThatAcceptsTheConnectionAndHangsFailsWithinTheRequestTimeout() throws Exception {
         try (var hanging = new ServerSocket(0)) {
             var address = new NodeAddress("127.0.0.1", hanging.getLocalPort());
 
@@ -175,7 +175,7 @@ class NodeClientTest {
     }
 
     @Test
-    void aRequestWithoutAnAnswerIsDoneWhenItIsWrittenAndTakesNobodyElsesAnswer() throws Exception {
+    void aRequestWithoutAResponseCompletesWhenWrittenAndConsumesNoOtherResponse() throws Exception {
         List<Short> acksSeen = new CopyOnWriteArrayList<>();
         try (WireServer server = server(produceHandler(acksSeen))) {
             var address = new NodeAddress("127.0.0.1", server.port());
@@ -191,7 +191,7 @@ class NodeClientTest {
     }
 
     @Test
-    void aRequestWithoutAnAnswerFailsWhereNobodyListens() throws Exception {
+    void aRequestWithoutAResponseFailsIfTheConnectionIsRefused() throws Exception {
         var address = new NodeAddress("127.0.0.1", freePort());
         var written = client.sendUnanswered(address, 0, produce((short) 0), 10_000);
         assertThatThrownBy(() -> written.get(10, TimeUnit.SECONDS))

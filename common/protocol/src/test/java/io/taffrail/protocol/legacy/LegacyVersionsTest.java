@@ -45,7 +45,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Old requests reach a handler in the oldest version that there is, and its answers go back. */
+/**
+ * Legacy requests reach a handler in the oldest supported version, and its responses are converted
+ * back.
+ */
 class LegacyVersionsTest {
 
     private static final int PRODUCE = 0;
@@ -144,7 +147,7 @@ class LegacyVersionsTest {
         if (offset < 10) {
             data.setErrorCode((short) 1).setRecords(MemoryRecords.EMPTY);
         } else if (offset == 12) {
-            // Without a file: it must not be read.
+            // The region has no file, because it must not be read.
             data.setRecords(new RegionRecords(() -> null, 0, LegacyFetch.BATCH_BYTES_MAX + 1));
         } else {
             data.setRecords(MemoryRecords.readableRecords(offset == 10 ? marker : batch));
@@ -228,7 +231,7 @@ class LegacyVersionsTest {
     }
 
     @Test
-    void oneCorruptSetIsRefusedByItself() throws Exception {
+    void aCorruptSetFailsOnlyItsPartition() throws Exception {
         ByteBuffer corrupt = ByteBuffer.allocate(set().remaining()).put(set()).flip();
         corrupt.put(20, (byte) (corrupt.get(20) ^ 1));
         try (var client = new OldClient(server.port())) {
@@ -247,7 +250,7 @@ class LegacyVersionsTest {
     }
 
     @Test
-    void acksOf0AnswerNothingAndACorruptSetEndsTheConnection() throws Exception {
+    void acks0GetsNoResponseAndACorruptSetClosesTheConnection() throws Exception {
         try (var client = new OldClient(server.port())) {
             produce(client, 2, 0, set());
             asked.take();
@@ -296,7 +299,7 @@ class LegacyVersionsTest {
     }
 
     @Test
-    void whereNothingCanBeShownIsReadOnBehindIt() throws Exception {
+    void aFetchWithNoConvertibleRecordsContinuesAfterThem() throws Exception {
         try (var client = new OldClient(server.port())) {
             fetch(client, 2, 10);
             ByteBuffer set = records(client.receive(), 2, 0);
@@ -317,7 +320,7 @@ class LegacyVersionsTest {
     }
 
     @Test
-    void errorsOfAFetchArriveAsTheyAre() throws Exception {
+    void fetchErrorsArePassedOnUnchanged() throws Exception {
         try (var client = new OldClient(server.port())) {
             fetch(client, 2, 1);
             assertThat(records(client.receive(), 2, 1).hasRemaining()).isFalse();
@@ -372,7 +375,7 @@ class LegacyVersionsTest {
     }
 
     @Test
-    void aCountThatIsNoneEndsTheConnection() throws Exception {
+    void anInvalidCountClosesTheConnection() throws Exception {
         try (var client = new OldClient(server.port())) {
             client.send(
                     PRODUCE,

@@ -10,7 +10,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A client from before KIP-896, which writes its requests by hand. */
+/** A client from before KIP-896, which encodes its requests manually. */
 final class OldClient implements AutoCloseable {
 
     private static final int CORRELATION_ID = 99;
@@ -43,7 +43,7 @@ final class OldClient implements AutoCloseable {
         socket.getOutputStream().write(frame.toByteArray());
     }
 
-    /** An answer, after its correlation id. */
+    /** Reads a response, after its correlation id. */
     ByteBuffer receive() throws IOException {
         byte[] body = new byte[in.readInt()];
         in.readFully(body);

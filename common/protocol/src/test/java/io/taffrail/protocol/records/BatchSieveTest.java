@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is left of a batch must be what Kafka's own reader takes for it. */
+/** Kafka's own reader must decode a filtered batch to the remaining records. */
 class BatchSieveTest {
 
     private static final long TIME_MS = 1_700_000_000_000L;
@@ -50,7 +50,7 @@ class BatchSieveTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void theRecordsThatStayAreAsTheyWere(Compression codec) throws CorruptBatchException {
+    void theRetainedRecordsAreUnchanged(Compression codec) throws CorruptBatchException {
         ByteBuffer whole = batch(codec, 10, 3);
         try (var sieve = new BatchSieve(1 << 20, 1 << 20)) {
             sieve.sieve(whole, 0, record -> record.offset() % 3 == 1);
@@ -63,7 +63,7 @@ class BatchSieveTest {
     }
 
     @Test
-    void aSmallBatchThatUnpacksFarTakesLittleMemory() throws CorruptBatchException {
+    void aHighlyCompressedBatchNeedsLittleMemory() throws CorruptBatchException {
         ByteBuffer whole = batch(Compression.ZSTD, 400, 100_000);
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (var sieve = new BatchSieve(1 << 20, 1 << 30)) {

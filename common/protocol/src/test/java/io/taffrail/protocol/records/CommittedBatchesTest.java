@@ -17,7 +17,7 @@ class CommittedBatchesTest {
     private final List<ByteBuffer> log = new ArrayList<>();
     private long endOffset;
 
-    /** Adds a batch, and gives its first offset. */
+    /** Appends a batch, and returns its first offset. */
     private long append(BatchWriter writer, int records) {
         for (int i = 0; i < records; i++) {
             writer.append(1_000, null, new byte[] {1}, List.of());
@@ -52,7 +52,7 @@ class CommittedBatchesTest {
         return bytes.flip();
     }
 
-    /** The offsets of all records that are no markers. */
+    /** The offsets of all records except markers. */
     private static List<Long> read(ByteBuffer batches) throws CorruptBatchException {
         List<Long> offsets = new ArrayList<>();
         try (var reader = new BatchReader(1 << 20, 1 << 20)) {
@@ -72,7 +72,7 @@ class CommittedBatchesTest {
     }
 
     @Test
-    void recordsOfAnAbortedTransactionGoAndAllOthersStay() throws Exception {
+    void onlyRecordsOfAbortedTransactionsAreRemoved() throws Exception {
         plain(2);
         long aborted = write(ONE, 3);
         long committed = write(OTHER, 2);
@@ -90,7 +90,7 @@ class CommittedBatchesTest {
     }
 
     @Test
-    void offsetsStayCoveredSoThatReadersGoOnBehindThem() {
+    void removedOffsetsStayCoveredSoThatReadersAdvancePastThem() {
         plain(1);
         long aborted = write(ONE, 5);
         ByteBuffer left = CommittedBatches.of(fetched(0), List.of(new Aborted(ONE, aborted)));
@@ -114,7 +114,7 @@ class CommittedBatchesTest {
     }
 
     @Test
-    void aBatchThatIsCutOffStaysSo() {
+    void aPartialBatchStaysPartial() {
         long aborted = write(ONE, 1);
         plain(4);
         ByteBuffer cut = fetched(0);

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Batches that are handed on without the transactions that they were a part of. */
+/** Batches that are passed on without the transactions that they belonged to. */
 class EndedTransactionsTest {
 
     @Test
-    void whatWasAbortedIsGoneAndWhatWasCommittedStandsForItself() {
+    void abortedBatchesAreRemovedAndCommittedOnesBecomeNonTransactional() {
         ByteBuffer log =
                 joined(
                         records(1),

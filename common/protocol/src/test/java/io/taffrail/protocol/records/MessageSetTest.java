@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Message sets as Kafka writes them become our batches, and ours become what Kafka reads. */
+/**
+ * Converts message sets written by Kafka to batches, and batches to message sets that Kafka can
+ * read.
+ */
 class MessageSetTest {
 
     private static final long NOW_MS = 5_000_000;
@@ -80,7 +83,7 @@ class MessageSetTest {
     @EnumSource(
             value = CompressionType.class,
             names = {"NONE", "GZIP", "SNAPPY", "LZ4"})
-    void aSetOfMagic1BecomesOneBatchThatIsPackedAsItWas(CompressionType codec) throws Exception {
+    void aSetOfMagic1BecomesOneBatchWithTheSameCompression(CompressionType codec) throws Exception {
         ByteBuffer batch = toBatch(set(1, codec, 300));
         var header = new BatchHeader().wrap(batch, 0);
         assertThat(header.sizeInBytes()).isEqualTo(batch.limit());
@@ -94,12 +97,12 @@ class MessageSetTest {
     @EnumSource(
             value = CompressionType.class,
             names = {"NONE", "GZIP", "SNAPPY", "LZ4"})
-    void messagesOfMagic0AreFromNow(CompressionType codec) throws Exception {
+    void messagesOfMagic0GetTheCurrentTime(CompressionType codec) throws Exception {
         assertThat(lines(toBatch(set(0, codec, 300)))).isEqualTo(expected(300, true));
     }
 
     @Test
-    void aChangedByteIsFoundWhereverItIs() {
+    void aChangedByteIsDetectedAtAnyPosition() {
         ByteBuffer good = set(1, CompressionType.NONE, 3);
         for (int at = 8; at < good.limit(); at++) {
             byte[] bytes = new byte[good.remaining()];
@@ -113,7 +116,7 @@ class MessageSetTest {
         }
     }
 
-    /** Nothing sums the offsets, which mean nothing in what a producer sends. */
+    /** No checksum covers the offsets, which are meaningless in a produce request. */
     private static boolean isInAnOffset(ByteBuffer set, int at) {
         int start = 0;
         while (start + MessageSetReader.PREFIX_BYTES <= at) {
@@ -127,7 +130,7 @@ class MessageSetTest {
     }
 
     @Test
-    void aSetThatIsCutAnywhereIsRefusedUnlessBetweenMessages() throws Exception {
+    void aTruncatedSetIsRejectedUnlessItEndsBetweenMessages() throws Exception {
         ByteBuffer one = set(1, CompressionType.NONE, 1);
         ByteBuffer packed = set(1, CompressionType.GZIP, 50);
         for (ByteBuffer whole : List.of(one, packed)) {
@@ -139,7 +142,7 @@ class MessageSetTest {
     }
 
     @Test
-    void aSetThatUnpacksToTooMuchIsRefused() {
+    void aSetThatDecompressesBeyondTheLimitIsRejected() {
         SimpleRecord large = new SimpleRecord(1, null, new byte[UNPACKED_BYTES_MAX]);
         for (CompressionType codec :
                 List.of(CompressionType.GZIP, CompressionType.SNAPPY, CompressionType.LZ4)) {
@@ -152,7 +155,7 @@ class MessageSetTest {
     }
 
     @Test
-    void whatCameInFewBytesIsKeptInFewWhateverComesBeforeIt() throws Exception {
+    void compressedMessagesStayCompressedAfterUncompressedOnes() throws Exception {
         SimpleRecord large = new SimpleRecord(1, null, new byte[UNPACKED_BYTES_MAX / 2]);
         ByteBuffer plain = set(1, CompressionType.NONE, 1);
         ByteBuffer packed =
@@ -164,7 +167,7 @@ class MessageSetTest {
     }
 
     @Test
-    void theSetsOfOneReaderShareTheirBound() throws Exception {
+    void theSetsOfOneReaderShareTheirLimit() throws Exception {
         SimpleRecord large = new SimpleRecord(1, null, new byte[UNPACKED_BYTES_MAX * 2 / 3]);
         ByteBuffer packed =
                 MemoryRecords.withRecords((byte) 1, Compression.gzip().build(), large).buffer();
@@ -175,13 +178,13 @@ class MessageSetTest {
     }
 
     @Test
-    void aBatchIsNoMessageSet() {
+    void aBatchIsRejectedAsAMessageSet() {
         ByteBuffer batch = set(2, CompressionType.NONE, 1);
         assertThatThrownBy(() -> toBatch(batch)).hasMessageContaining("magic 2");
     }
 
     @Test
-    void noiseIsRefusedAndNothingElse() {
+    void randomBytesAreRejectedWithoutOtherFailures() {
         var random = new Random(17);
         for (int i = 0; i < 3_000; i++) {
             ByteBuffer set = set(i % 2, CompressionType.forId(i % 4), 5);
@@ -245,13 +248,13 @@ class MessageSetTest {
     }
 
     @Test
-    void inMagic0ThereAreNoTimes() throws Exception {
+    void magic0HasNoTimestamps() throws Exception {
         var messages = write(0, 0, 1 << 20);
         assertThat(lines(messages.bytes())).hasSize(11).startsWith("0 -1 k0 v0");
     }
 
     @Test
-    void theTimeOfTheAppendIsSaidToBeThat() throws Exception {
+    void logAppendTimeIsMarkedAsSuch() throws Exception {
         var writer = new BatchWriter(io.taffrail.protocol.records.Compression.NONE, 1 << 20);
         writer.append(1, null, utf8("v"), List.of());
         ByteBuffer batch = writer.build();
@@ -264,12 +267,12 @@ class MessageSetTest {
     }
 
     @Test
-    void whatIsBeforeTheOffsetIsNotRepeated() throws Exception {
+    void recordsBeforeTheOffsetAreOmitted() throws Exception {
         assertThat(lines(write(1, 3, 1 << 20).bytes())).startsWith("3 1003 k3 v3").hasSize(8);
     }
 
     @Test
-    void noMoreIsWrittenThanWasAskedForButOneMessageAlways() throws Exception {
+    void theByteLimitAppliesButOneMessageIsAlwaysWritten() throws Exception {
         int two = 2 * (34 + 4);
         assertThat(lines(write(1, 0, two).bytes())).hasSize(2);
         var one = write(1, 0, 1);
@@ -281,7 +284,7 @@ class MessageSetTest {
     }
 
     @Test
-    void whoReadsAMarkerOnlyGoesOnBehindIt() throws Exception {
+    void aReadOfOnlyAMarkerContinuesAfterIt() throws Exception {
         ByteBuffer log = log();
         ByteBuffer marker = ByteBuffer.allocate(1000);
         var header = new BatchHeader();
@@ -296,7 +299,7 @@ class MessageSetTest {
     }
 
     @Test
-    void aTornBatchIsLeftForTheNextTime() throws Exception {
+    void aPartialBatchIsLeftForTheNextFetch() throws Exception {
         ByteBuffer log = log();
         var torn =
                 new MessageSetWriter(1, 1 << 20)

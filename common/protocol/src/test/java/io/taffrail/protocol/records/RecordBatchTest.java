@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Our batches are Kafka's batches, and bad ones are refused without harm. */
+/** Taffrail's batches are compatible with Kafka's, and invalid ones are rejected safely. */
 class RecordBatchTest {
 
     private static byte[] utf8(String text) {
@@ -55,7 +55,7 @@ class RecordBatchTest {
 
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void whatIsWrittenIsRead(Compression compression) throws Exception {
+    void aBatchRoundTrips(Compression compression) throws Exception {
         ByteBuffer batch = batch(compression, 500);
 
         var lines = read(batch, 0);
@@ -76,10 +76,10 @@ class RecordBatchTest {
         assertThat(new BatchHeader().wrap(direct, 13).isCrcValid()).isTrue();
     }
 
-    /** As compaction leaves one whose records all have successors. */
+    /** Compaction leaves such a batch when all its records are superseded. */
     @ParameterizedTest
     @EnumSource(Compression.class)
-    void aBatchOfWhichOnlyTheHeaderIsLeftHasNoRecords(Compression compression) throws Exception {
+    void aHeaderOnlyBatchHasNoRecords(Compression compression) throws Exception {
         ByteBuffer batch = batch(compression, 5).limit(BatchHeader.SIZE_BYTES);
         batch.putInt(BatchHeader.LENGTH_AT, BatchHeader.SIZE_BYTES - BatchHeader.PREFIX_BYTES);
         batch.putInt(BatchHeader.RECORD_COUNT_AT, 0);
@@ -131,7 +131,7 @@ class RecordBatchTest {
     }
 
     @Test
-    void aWriterRefusesWhatIsOverItsBoundButTakesAFirstRecord() {
+    void aWriterRejectsRecordsAboveItsLimitButAcceptsTheFirst() {
         var writer = new BatchWriter(Compression.NONE, 200);
 
         assertThat(writer.append(1, (byte[]) null, new byte[1000], List.of())).isTrue();
@@ -143,7 +143,7 @@ class RecordBatchTest {
     }
 
     @Test
-    void aBatchThatUnpacksBeyondTheBoundIsRefused() {
+    void aBatchThatDecompressesBeyondTheLimitIsRejected() {
         var writer = new BatchWriter(Compression.GZIP, Integer.MAX_VALUE);
         for (int i = 0; i < 40; i++) {
             writer.append(1, (byte[]) null, new byte[1 << 16], List.of());

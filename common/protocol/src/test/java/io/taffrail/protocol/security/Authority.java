@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Signs certificates for one test, with openssl. All is PEM; passwords are {@link #PASSWORD}. */
+/** A CA for one test, using openssl. All files are PEM, and all passwords are {@link #PASSWORD}. */
 public final class Authority {
 
     public static final String PASSWORD = "changeit";
@@ -16,14 +16,14 @@ public final class Authority {
     private final Path directory;
 
     /**
-     * @param directory exists, and has no other authority
+     * @param directory must exist and contain no other CA
      */
     public Authority(Path directory) {
         this.directory = directory;
         run("openssl req -x509 %s -days 2 -subj /CN=authority -keyout ca.key -out ca.pem", KEY);
     }
 
-    /** Those that trust it. */
+    /** The CA certificate, for trust stores. */
     public Path certificate() {
         return directory.resolve("ca.pem");
     }
@@ -56,7 +56,7 @@ public final class Authority {
         return directory.resolve(file);
     }
 
-    /** What a listener is told, to show that certificate. */
+    /** The listener settings that present that certificate. */
     public static Map<String, String> settings(Path pem, Path trusted) {
         return Map.of(
                 "ssl.keystore.type",

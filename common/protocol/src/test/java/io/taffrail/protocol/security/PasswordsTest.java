@@ -18,7 +18,7 @@ class PasswordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {MECHANISM, "SCRAM-SHA-512"})
-    void aUserHasThePasswordThatTheCredentialWasMadeOf(String mechanism) {
+    void aCredentialMatchesThePasswordThatItWasCreatedFrom(String mechanism) {
         AccessImage users = with("alice", Passwords.credential(mechanism, "čaj, prosím"));
 
         for (int time = 0; time < 2; time++) {
@@ -30,7 +30,7 @@ class PasswordsTest {
     }
 
     @Test
-    void aPasswordThatWasChangedIsWrongAtOnce() {
+    void anOldPasswordIsRejectedImmediately() {
         AccessImage before = with("alice", Passwords.credential(MECHANISM, "old"));
         assertThat(passwords.isRight(before, "alice", "old")).isTrue();
 
@@ -43,7 +43,7 @@ class PasswordsTest {
     }
 
     @Test
-    void eachMechanismCanHaveAPasswordOfItsOwn() {
+    void eachMechanismCanHaveItsOwnPassword() {
         AccessImage users =
                 with("alice", Passwords.credential(MECHANISM, "one"))
                         .with(
@@ -56,9 +56,9 @@ class PasswordsTest {
         assertThat(passwords.isRight(users, "alice", "third")).isFalse();
     }
 
-    /** The example of RFC 7677, which Kafka's tools and clients follow. */
+    /** The example from RFC 7677, which Kafka's tools and clients follow. */
     @Test
-    void aCredentialFromElsewhereIsUnderstood() {
+    void anExternallyCreatedCredentialIsAccepted() {
         var credential =
                 new ScramCredential(
                         MECHANISM,
@@ -80,7 +80,7 @@ class PasswordsTest {
     }
 
     @Test
-    void whatNoCredentialCanBeMadeOfIsRefused() {
+    void invalidCredentialParametersAreRejected() {
         assertThatThrownBy(() -> Passwords.credential("PLAIN", "secret"))
                 .hasMessageContaining("cannot be stored for mechanism PLAIN")
                 .hasMessageContaining("SCRAM-SHA-512");

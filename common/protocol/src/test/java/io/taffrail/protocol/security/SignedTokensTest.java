@@ -51,7 +51,7 @@ class SignedTokensTest {
     }
 
     @Test
-    void aTokenOfTheIssuerNamesItsUserAndEndsWithItself() throws Exception {
+    void aTokenOfTheIssuerDeterminesTheUserAndTheExpiry() throws Exception {
         JwtValidator tokens = tokens(inFile());
         JwtClaims claims = claims("alice");
 
@@ -62,7 +62,7 @@ class SignedTokensTest {
     }
 
     @Test
-    void aTokenThatSomebodyElseSignedOrThatIsForOthersIsRefused() throws Exception {
+    void aTokenWithAnotherSignerOrAudienceIsRejected() throws Exception {
         Map<String, String> settings = inFile();
         settings.put("sasl.oauthbearer.expected.audience", "kafka");
         JwtValidator tokens = tokens(settings);
@@ -75,7 +75,7 @@ class SignedTokensTest {
     }
 
     @Test
-    void theKeysMayBeAtAnAddressAndAreReadAgainWhenOneIsNew() throws Exception {
+    void keysAreFetchedFromAUrlAndRefreshedForAnUnknownKey() throws Exception {
         var keys = new JsonWebKeySet(key);
         HttpServer issuer = issuer(keys);
         try {
@@ -89,7 +89,7 @@ class SignedTokensTest {
 
             RsaJsonWebKey next = key("next");
             keys.addJsonWebKey(next);
-            // They are not read again at once, whatever tokens come.
+            // Keys are not refreshed immediately, regardless of the tokens that arrive.
             await().until(() -> send(tokens, signed(claims("bob"), next)) instanceof Done);
         } finally {
             issuer.stop(0);
@@ -97,7 +97,7 @@ class SignedTokensTest {
     }
 
     @Test
-    void aListenerThatCouldCheckNoTokenIsRefused() {
+    void aListenerThatCannotValidateTokensIsRejected() {
         assertThatThrownBy(() -> tokens(Map.of()))
                 .hasMessageContaining("listener KAFKA accepts tokens")
                 .hasMessageContaining("sasl.oauthbearer.jwks.endpoint.url");
@@ -172,14 +172,14 @@ class SignedTokensTest {
         return token.getCompactSerialization();
     }
 
-    /** As RFC 7628 has it. */
+    /** In the format of RFC 7628. */
     private static Step send(JwtValidator tokens, String token) {
         String message = "n,,\u0001auth=Bearer " + token + "\u0001\u0001";
         return SignedTokens.begin(tokens, () -> AccessImage.EMPTY, Clock.system())
                 .take(message.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The client is told the reason first, and has to confirm it. */
+    /** The client first receives the reason, and must acknowledge it. */
     private static void assertRefused(JwtValidator tokens, String token) {
         String message = "n,,\u0001auth=Bearer " + token + "\u0001\u0001";
         SaslSession session = SignedTokens.begin(tokens, () -> AccessImage.EMPTY, Clock.system());

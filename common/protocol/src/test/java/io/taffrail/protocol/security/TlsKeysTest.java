@@ -28,7 +28,7 @@ class TlsKeysTest {
     }
 
     @Test
-    void aCertificateThatIsReplacedIsShownFromThenOn() throws IOException {
+    void aReplacedCertificateIsPresentedToLaterClients() throws IOException {
         TlsKeys keys = TlsKeys.ofListener("KAFKA", settings());
         assertThat(keys.subject()).contains("CN=first");
 
@@ -40,7 +40,7 @@ class TlsKeysTest {
     }
 
     @Test
-    void aBrokenFileLeavesTheCertificateThatWasThere() throws IOException {
+    void aBrokenFileKeepsThePreviousCertificate() throws IOException {
         TlsKeys keys = TlsKeys.ofListener("KAFKA", settings());
 
         Files.writeString(pem, "-----BEGIN");
@@ -57,7 +57,7 @@ class TlsKeysTest {
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsNotTaken() throws IOException {
+    void aKeyOfAnotherCertificateIsRejected() throws IOException {
         authority.signed("other", "/CN=other");
         Files.writeString(
                 pem,
@@ -71,7 +71,7 @@ class TlsKeysTest {
     }
 
     @Test
-    void whatIsWrongWithAFileIsSaidWithItsName() {
+    void anInvalidFileIsReportedWithItsName() {
         Map<String, String> wrong = new HashMap<>(settings());
         wrong.put("ssl.keystore.location", "/no/such.pem");
         assertThatThrownBy(() -> TlsKeys.ofListener("KAFKA", wrong))

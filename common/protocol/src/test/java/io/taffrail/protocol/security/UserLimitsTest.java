@@ -25,7 +25,7 @@ class UserLimitsTest {
     }
 
     @Test
-    void aUserIsNoNodeWhereNodesAreKnown() {
+    void aUserHasNoNodePermissionsIfNodesAreAuthenticated() {
         var limits = new UserLimits(true, false, Set.of(ROOT));
 
         assertThat(access(limits, ALICE).allowsOnCluster(Operation.CLUSTER_ACTION)).isFalse();
@@ -46,14 +46,14 @@ class UserLimitsTest {
     }
 
     @Test
-    void nothingIsTakenWhereAUserCannotBeToldFromANode() {
+    void nothingIsRestrictedIfUsersCannotBeDistinguishedFromNodes() {
         var limits = new UserLimits(false, true, Set.of());
 
         assertThat(access(limits, ALICE).isUnlimited()).isTrue();
     }
 
     @Test
-    void theRulesForUsersHoldWhereThereAreSome() {
+    void aclsApplyToUsersIfThereIsAnAuthorizer() {
         var settings = new AccessSettings(true, Set.of(ROOT), true);
         var rules = new AccessRules(settings, AccessImage.EMPTY);
         var limits = new UserLimits(true, false, Set.of());

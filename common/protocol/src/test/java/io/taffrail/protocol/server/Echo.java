@@ -6,7 +6,10 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Handlers for tests: one answers at once, one keeps its exchanges until the test answers. */
+/**
+ * Handlers for tests: one responds immediately, and one holds its exchanges until the test
+ * responds.
+ */
 final class Echo {
 
     private Echo() {}

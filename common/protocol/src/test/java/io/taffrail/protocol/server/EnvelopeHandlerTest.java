@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a node sends on for a client, in the versions that the client speaks. */
+/** Requests that a node forwards for a client, in the client's versions. */
 class EnvelopeHandlerTest {
 
     private static final Requester ALICE =
@@ -42,7 +42,7 @@ class EnvelopeHandlerTest {
     }
 
     @Test
-    void aRequestInAnEnvelopeIsItsClients() throws IOException {
+    void aRequestInAnEnvelopeHasTheIdentityOfItsClient() throws IOException {
         try (WireServer server = server(AccessRules.NONE, true)) {
             assertThat(sendOn(server, 0)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("c1");
             assertThat(sendOn(server, 1)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("c1");
@@ -55,7 +55,7 @@ class EnvelopeHandlerTest {
     }
 
     @Test
-    void aNodeThatKnowsNoEnvelopesGetsTheRequestWithoutAName() throws IOException {
+    void aNodeWithoutEnvelopeSupportGetsTheRequestWithoutThePrincipal() throws IOException {
         try (WireServer server = server(AccessRules.NONE, false)) {
             assertThat(sendOn(server, 1)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("c1");
 
@@ -66,7 +66,7 @@ class EnvelopeHandlerTest {
     }
 
     @Test
-    void aNameIsTakenFromNodesOnly() throws IOException {
+    void aForwardedPrincipalIsAcceptedOnlyFromNodes() throws IOException {
         var rules = new AccessRules(new AccessSettings(true, Set.of(), false), AccessImage.EMPTY);
         try (WireServer server = server(rules, true)) {
             assertThat(sendOn(server, 1))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class FurtherListenerTest {
 
     @Test
-    void clientsAreToldWhatIsAdvertisedUnderTheSameName() {
+    void clientsGetTheAdvertisedAddressOfTheSameListenerName() {
         List<FurtherListener> listeners =
                 FurtherListener.parse(
                         List.of("HOST://0.0.0.0:19092", "vpn://10.0.0.7:19093"),
@@ -25,7 +25,7 @@ class FurtherListenerTest {
     }
 
     @Test
-    void withoutAnAdvertisedPortTheOneThatItGotIsTold() {
+    void withoutAnAdvertisedPortTheBoundPortIsAdvertised() {
         FurtherListener any =
                 FurtherListener.parse(List.of("HOST://127.0.0.1:0"), List.of()).getFirst();
 
@@ -33,20 +33,20 @@ class FurtherListenerTest {
     }
 
     @Test
-    void anAddressOfTheNewInternetStandsInBrackets() {
+    void anIpv6AddressIsWrittenInBrackets() {
         assertThat(FurtherListener.parse(List.of("HOST://[::1]:19092"), List.of()))
                 .containsExactly(new FurtherListener("HOST", "::1", 19092, "::1", 0));
     }
 
     @Test
-    void whatNoClientCanConnectToIsNotAdvertised() {
+    void anAddressThatClientsCannotConnectToIsNotAdvertised() {
         assertThatThrownBy(() -> FurtherListener.parse(List.of("HOST://0.0.0.0:19092"), List.of()))
                 .hasMessageContaining("listener HOST advertises 0.0.0.0")
                 .hasMessageContaining("set the advertised host");
     }
 
     @Test
-    void whatCannotBeReadIsNamedWithTheFormThatCan() {
+    void anUnparsableValueIsReportedWithTheExpectedFormat() {
         for (String bad : List.of("HOST", "HOST://", "HOST://x", "://x:1", "HOST://x:y")) {
             assertThatThrownBy(() -> FurtherListener.parse(List.of(bad), List.of()))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -56,7 +56,7 @@ class FurtherListenerTest {
     }
 
     @Test
-    void aNameStandsForOneListenerAndNeverForTheFirst() {
+    void listenerNamesMustBeUniqueAndDifferFromTheFirst() {
         assertThatThrownBy(() ->
                         FurtherListener.parse(
                                 List.of("A://127.0.0.1:1", "A://127.0.0.1:2"), List.of()))

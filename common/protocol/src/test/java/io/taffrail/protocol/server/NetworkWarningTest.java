@@ -11,7 +11,7 @@ class NetworkWarningTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"127.0.0.1", "127.1.2.3", "localhost", "LOCALHOST", "::1", "[::1]", " ::1 "})
-    void whatOnlyThisMachineReachesIsNoReasonToWarn(String host) {
+    void aLoopbackAddressCausesNoWarning(String host) {
         assertThat(NetworkWarning.isOpen(host)).isFalse();
         assertThat(NetworkWarning.of("KAFKA", host, 9092, "do it")).isNull();
     }
@@ -19,7 +19,7 @@ class NetworkWarningTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"0.0.0.0", "::", "10.0.0.7", "broker-1", "127.0.0.1.example.com", "fe80::1"})
-    void everyOtherAddressIsOpenAndSoIsANameThatMayLeadAnywhere(String host) {
+    void otherAddressesAndHostNamesCountAsExposed(String host) {
         assertThat(NetworkWarning.isOpen(host)).isTrue();
     }
 

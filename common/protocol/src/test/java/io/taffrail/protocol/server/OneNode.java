@@ -13,8 +13,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * What Kafka's clients ask of a cluster before anything else, answered by one node. It calls the
- * cluster by the name of the client.
+ * A single node that serves the initial requests of Kafka's clients. It returns the client's name
+ * as the cluster id.
  */
 final class OneNode {
 

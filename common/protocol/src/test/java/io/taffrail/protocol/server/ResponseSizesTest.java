@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Responses may take 2 MB on this listener, and the heap of a request 16 MB. */
+/** On this listener, responses may use 2 MB, and a request 16 MB of heap. */
 class ResponseSizesTest {
 
     private static final int GROUP_BYTES = 30_000;

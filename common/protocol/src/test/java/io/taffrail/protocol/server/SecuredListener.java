@@ -26,7 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One listener with the security that a test gives it, and clients of Kafka and nodes at it. */
+/**
+ * One listener with the security settings of a test, and Kafka clients and nodes that connect to
+ * it.
+ */
 abstract class SecuredListener {
 
     @TempDir static Path directory;

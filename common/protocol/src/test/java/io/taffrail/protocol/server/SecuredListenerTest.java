@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kafka's own client at listeners of each kind. */
+/** Kafka's own client against each kind of listener. */
 @Tag("system")
 class SecuredListenerTest extends SecuredListener {
 
@@ -33,7 +33,7 @@ class SecuredListenerTest extends SecuredListener {
         "SASL_SSL,SCRAM-SHA-512",
         "SASL_SSL,PLAIN"
     })
-    void aUserSignsInByAPassword(String protocol, String mechanism) throws Exception {
+    void aUserAuthenticatesWithAPassword(String protocol, String mechanism) throws Exception {
         listen(encrypted(protocol));
         try (Admin admin = user(protocol, mechanism, "alice", "wonderland")) {
             assertThat(nameOf(admin)).isEqualTo("User:alice");
@@ -48,7 +48,7 @@ class SecuredListenerTest extends SecuredListener {
 
     @ParameterizedTest
     @ValueSource(strings = {"PEM", "PKCS12", "JKS"})
-    void aListenerShowsItsCertificateFromEachFormat(String type) throws Exception {
+    void aListenerPresentsItsCertificateFromEachFormat(String type) throws Exception {
         var settings = encrypted("SSL");
         if (!type.equals("PEM")) {
             settings.put("ssl.keystore.type", type);
@@ -63,7 +63,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void aCertificateInTheSettingsThemselvesNeedsNoFile() throws Exception {
+    void anInlineCertificateNeedsNoFile() throws Exception {
         listen(
                 Map.of(
                         "listener.security.protocol.map",
@@ -80,7 +80,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void aClientsCertificateBecomesTheNameThatTheRulesMakeOfIt() throws Exception {
+    void aClientCertificateIsMappedToAPrincipalByTheRules() throws Exception {
         var settings = encrypted("SSL");
         settings.put("ssl.client.auth", "required");
         settings.put("ssl.principal.mapping.rules", "RULE:^CN=(.*?),.*$/$1/U,DEFAULT");
@@ -101,7 +101,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void usersOfKafkasFileSignInByPlainAlone() throws Exception {
+    void usersInKafkasJaasSettingsAuthenticateOnlyWithPlain() throws Exception {
         var settings = encrypted("SASL_PLAINTEXT");
         settings.put(
                 "listener.name.kafka.plain.sasl.jaas.config",
@@ -116,7 +116,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void theyCanStandInTheFileThatKafkasImagesAreToldOf() throws Exception {
+    void usersCanBeListedInTheJaasFileOfKafkasImages() throws Exception {
         Path file =
                 Files.writeString(
                         directory.resolve("jaas.conf"),
@@ -141,7 +141,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void aMechanismThatIsNotEnabledIsNamedToTheClient() throws Exception {
+    void aMechanismThatIsNotEnabledIsReportedToTheClient() throws Exception {
         var settings = encrypted("SASL_PLAINTEXT");
         settings.put("sasl.enabled.mechanisms", "SCRAM-SHA-512");
         listen(settings);
@@ -153,7 +153,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void whoSpeaksTheWrongProtocolIsTurnedAwayAtOnce() throws Exception {
+    void aClientWithTheWrongProtocolIsDisconnectedImmediately() throws Exception {
         listen(encrypted("SASL_SSL"));
         try (Admin admin =
                 client(
@@ -168,7 +168,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void aListenerWithoutPasswordsTellsThoseWhoHaveOne() throws Exception {
+    void aListenerWithoutSaslReportsThatToSaslClients() throws Exception {
         listen(Map.of());
         try (Admin admin = user("SASL_PLAINTEXT", "PLAIN", "alice", "wonderland")) {
             assertThatThrownBy(() -> nameOf(admin))
@@ -178,7 +178,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void aChangedPasswordEndsTheConnectionsThatHadTheOldOne() throws Exception {
+    void aPasswordChangeClosesTheConnectionsOfTheOldPassword() throws Exception {
         listen(encrypted("SASL_PLAINTEXT"));
         try (Admin byPlain = user("SASL_PLAINTEXT", "PLAIN", "alice", "wonderland");
                 Admin byScram = user("SASL_PLAINTEXT", "SCRAM-SHA-256", "alice", "wonderland")) {
@@ -195,7 +195,7 @@ class SecuredListenerTest extends SecuredListener {
     }
 
     @Test
-    void aClientSignsInAgainOnTheSameConnectionBeforeItsSessionEnds() throws Exception {
+    void aClientReauthenticatesOnTheSameConnectionBeforeItsSessionExpires() throws Exception {
         var settings = encrypted("SASL_PLAINTEXT");
         settings.put("connections.max.reauth.ms", "400");
         listen(settings);

@@ -43,12 +43,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes at listeners of each kind. */
+/** Nodes against each kind of listener. */
 @Tag("slow")
 class SecuredNodesTest extends SecuredListener {
 
     @Test
-    void recordsThatLieInAFileReachAClientThatEncrypts() throws Exception {
+    void recordsFromAFileReachATlsClient() throws Exception {
         byte[] bytes = new byte[5_000_000];
         new Random(5).nextBytes(bytes);
         Path file = Files.write(directory.resolve("segment"), bytes);
@@ -68,7 +68,7 @@ class SecuredNodesTest extends SecuredListener {
     }
 
     @Test
-    void aClientThatEncryptsAndStopsReadingHoldsOnePieceAndNoResponseMemory() throws Exception {
+    void aTlsClientThatStopsReadingHoldsOneChunkAndNoResponseMemory() throws Exception {
         SharedPool pieces = NodeMemory.OF_PROCESS.pool(NodeMemory.Use.ENCRYPTED_RECORDS);
         SharedPool responses = NodeMemory.OF_PROCESS.pool(NodeMemory.Use.RESPONSES);
         long responseBytes = responses.takenBytes();
@@ -109,7 +109,7 @@ class SecuredNodesTest extends SecuredListener {
 
     @ParameterizedTest
     @ValueSource(strings = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"})
-    void aNodeSignsInAtEachListener(String protocol) throws Exception {
+    void aNodeAuthenticatesAtEachListener(String protocol) throws Exception {
         listen(encrypted(protocol));
         try (NodeClient node = node(security)) {
             assertThat(nameOf(node)).isEqualTo("Node:broker-7");
@@ -117,7 +117,7 @@ class SecuredNodesTest extends SecuredListener {
     }
 
     @Test
-    void aClientCannotUseTheRoomForNodesByImitatingOne() throws Exception {
+    void aClientCannotUseTheConnectionsReservedForNodes() throws Exception {
         rules = new AccessRules(new AccessSettings(true, Set.of(), false), AccessImage.EMPTY);
         listen(encrypted("PLAINTEXT"));
         try (var imitator = new NodeClient(ClientConfig.named("broker-7"))) {
@@ -135,7 +135,7 @@ class SecuredNodesTest extends SecuredListener {
     }
 
     @Test
-    void whoHasAnotherSecretIsNoNode() throws Exception {
+    void aPeerWithAnotherSecretIsNotANode() throws Exception {
         listen(encrypted("PLAINTEXT"));
         var other = new NodeTrust(NodeSecret.random(), null, false);
         try (var strange = new NodeSecurity(Map.of(), other, Clock.system(), () -> users);
@@ -145,9 +145,9 @@ class SecuredNodesTest extends SecuredListener {
         }
     }
 
-    /** Each node is restarted once with the transition on, and once more without it. */
+    /** Each node is restarted once in transition mode, and once more without it. */
     @Test
-    void nodesUnderstandEachOtherWhileAClusterIsChangedOver() throws Exception {
+    void nodesKeepCommunicatingWhileAClusterIsSecured() throws Exception {
         Map<String, String> secured = encrypted("SASL_SSL");
         var changing = new NodeTrust(secret, null, true);
         var done = new NodeTrust(secret, null, false);
@@ -166,9 +166,9 @@ class SecuredNodesTest extends SecuredListener {
         }
     }
 
-    /** With the transition on, then with another secret, then without the transition. */
+    /** In transition mode, then with another secret, then without transition mode. */
     @Test
-    void nodesUnderstandEachOtherWhileTheyGetAnotherSecret() throws Exception {
+    void nodesKeepCommunicatingWhileTheirSecretIsRotated() throws Exception {
         Map<String, String> secured = encrypted("SASL_SSL");
         var old = new NodeTrust(secret, null, true);
         var other = new NodeTrust(NodeSecret.random(), null, true);

@@ -67,7 +67,7 @@ class WireServerTest {
     }
 
     @Test
-    void answersComeInTheOrderOfTheRequestsEvenWhenALaterOneIsDoneFirst() throws IOException {
+    void responsesAreSentInRequestOrderEvenIfALaterOneCompletesFirst() throws IOException {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             client.send(heartbeat(2));
@@ -82,7 +82,7 @@ class WireServerTest {
     }
 
     @Test
-    void workOfARequestThatFailsLaterClosesTheConnectionThatWaitsForIt() throws IOException {
+    void anAsynchronousFailureClosesTheWaitingConnection() throws IOException {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             await().until(() -> held.exchanges.size() == 1);
@@ -97,7 +97,7 @@ class WireServerTest {
     }
 
     @Test
-    void aRequestKnowsByWhichListenerItCameIn() throws IOException {
+    void aRequestKnowsItsListener() throws IOException {
         int hostPort = server.listen("HOST", "127.0.0.1", 0);
         try (var near = new Client(server.port());
                 var far = new Client(hostPort)) {
@@ -116,7 +116,7 @@ class WireServerTest {
     }
 
     @Test
-    void aLastAnswerLeavesAfterTheEarlierOnesAndClosesTheConnection() throws IOException {
+    void aFinalResponseFollowsTheEarlierOnesAndClosesTheConnection() throws IOException {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             client.send(produce(2));
@@ -132,7 +132,7 @@ class WireServerTest {
     }
 
     @Test
-    void aLastAnswerInAnotherVersionClosesTheConnectionToo() throws IOException {
+    void aFinalResponseInAnotherVersionClosesTheConnectionToo() throws IOException {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             await().until(() -> held.exchanges.size() == 1);
@@ -148,7 +148,7 @@ class WireServerTest {
     }
 
     @Test
-    void aRequestThatFollowsAnAnswerWasNotSentBeforeIt() throws IOException {
+    void aRequestThatFollowsAResponseWasNotSentBeforeIt() throws IOException {
         try (var client = new Client(server.port())) {
             long beforeNs = Clock.system().nanoTime();
             client.send(heartbeat(1));
@@ -170,7 +170,7 @@ class WireServerTest {
     }
 
     @Test
-    void aListenerWhosePortIsTakenClosesTheOthersAndSaysWhich() {
+    void aListenerWhosePortIsInUseClosesTheOthersAndIsNamed() {
         int taken = server.port();
 
         assertThatThrownBy(() -> server.listen("HOST", "127.0.0.1", taken))
@@ -180,7 +180,7 @@ class WireServerTest {
     }
 
     @Test
-    void anAnswerThatComesAfterTheServerHasClosedHurtsNobody() throws IOException {
+    void aResponseAfterTheServerHasClosedIsHarmless() throws IOException {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             await().until(() -> held.exchanges.size() == 1);
@@ -222,7 +222,7 @@ class WireServerTest {
     }
 
     @Test
-    void aControlRequestAboveItsBoundIsRefusedAndAProduceOfThatSizeIsNot() throws IOException {
+    void aControlRequestAboveItsLimitIsRejectedAndAProduceOfThatSizeIsNot() throws IOException {
         try (var client = new Client(server.port())) {
             ByteBuffer large = ByteBuffer.allocate((1 << 20) + 100);
             large.put(header(HEARTBEAT, 0, 1).flip());
@@ -234,7 +234,7 @@ class WireServerTest {
     @Test
     void aClientThatPipelinesWithoutReadingIsNoLongerReadFrom() throws IOException {
         try (var client = new Client(server.port())) {
-            // 32 unanswered requests are the bound of a connection here.
+            // A connection is limited to 32 requests in flight here.
             for (int i = 0; i < 500; i++) {
                 client.send(produce(i));
             }
@@ -254,7 +254,7 @@ class WireServerTest {
     }
 
     @Test
-    void unansweredRequestsOfAClosedConnectionGiveTheirMemoryBack() throws IOException {
+    void pendingRequestsOfAClosedConnectionReleaseTheirMemory() throws IOException {
         try (var client = new Client(server.port())) {
             client.send(produce(1));
             await().until(() -> server.heldRequestBytes() > 0);
@@ -307,7 +307,7 @@ class WireServerTest {
     }
 
     @Test
-    void aRequestThatHasBarelyBegunReservesLittleAndDelaysNobody() throws IOException {
+    void aBarelyStartedRequestReservesLittleAndDelaysNoOther() throws IOException {
         try (var slow = new Client(server.port());
                 var fast = new Client(server.port())) {
             slow.sendPart(2 << 20, produce(1), 1_000);
@@ -398,7 +398,7 @@ class WireServerTest {
                 sixth.send(heartbeat(6));
                 assertThat(sixth.isClosedByPeer()).isTrue();
             }
-            // These send nothing, and are more than the room for nodes.
+            // These send nothing, and outnumber the connections reserved for nodes.
             for (int i = 0; i < 100; i++) {
                 clients.add(new Client(server.port()));
             }
@@ -418,7 +418,7 @@ class WireServerTest {
     }
 
     @Test
-    void randomFramesNeverHurtTheOtherConnections() throws IOException {
+    void randomFramesNeverAffectOtherConnections() throws IOException {
         var random = new Random(11);
         try (var bystander = new Client(server.port())) {
             for (int i = 0; i < 300; i++) {
@@ -462,7 +462,7 @@ class WireServerTest {
                 .flip();
     }
 
-    /** A client that writes what it is told, byte for byte. */
+    /** A client that writes exactly the given bytes. */
     private static final class Client implements AutoCloseable {
         private final Socket socket;
         private final DataOutputStream out;
@@ -483,7 +483,7 @@ class WireServerTest {
             out.flush();
         }
 
-        /** Begins a frame that is padded to the length, and sends that much of it. */
+        /** Starts a frame that is padded to the length, and sends only a part of it. */
         void sendPart(int length, ByteBuffer body, int partBytes) throws IOException {
             byte[] frame = new byte[4 + length];
             ByteBuffer.wrap(frame).putInt(length).put(body);

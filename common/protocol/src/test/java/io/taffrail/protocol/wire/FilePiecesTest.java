@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FilePiecesTest {
 
     @Test
-    void piecesAreShortWhileOtherReadersHoldThePool(@TempDir Path directory) throws IOException {
+    void chunksAreSmallWhileOtherReadersHoldThePool(@TempDir Path directory) throws IOException {
         var memory = new SharedPool(1 << 20);
         try (var file =
                 FileChannel.open(Files.write(directory.resolve("segment"), new byte[200_000]))) {

@@ -22,7 +22,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void cutsAStreamIntoFramesWhereverItIsTorn() {
+    void splitsAStreamIntoFramesHoweverItIsFragmented() {
         var random = new Random(7);
         byte[][] bodies = new byte[50][];
         ByteBuf stream = Unpooled.buffer();
@@ -46,7 +46,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void refusesALengthAboveTheBoundBeforeAnyOfTheFrameHasCome() {
+    void rejectsALengthAboveTheLimitBeforeTheFrameArrives() {
         assertThatThrownBy(() ->
                         channel.writeInbound(
                                 Unpooled.buffer().writeInt(MAX_BYTES + 1).writeByte(0)))
@@ -56,7 +56,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void refusesANegativeLengthAndOneTooSmallForAHeader() {
+    void rejectsANegativeLengthAndOneTooSmallForAHeader() {
         assertThatThrownBy(() -> channel.writeInbound(Unpooled.buffer().writeInt(-5).writeByte(0)))
                 .isInstanceOf(MalformedFrame.class);
         var other = new EmbeddedChannel(new FrameReader(8, MAX_BYTES));
@@ -66,7 +66,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void takesNoMoreMemoryThanHasArrived() {
+    void allocatesNoMoreMemoryThanHasArrived() {
         var large = new EmbeddedChannel(new FrameReader(8, 100 << 20));
         long before = usedDirectBytes(large);
         large.writeInbound(Unpooled.buffer().writeInt(100 << 20).writeByte(1));

@@ -103,7 +103,7 @@ class FrameWriterTest {
     }
 
     @Test
-    void ourOwnMessageMakesTheJourneyOfTheWire() {
+    void aTaffrailMessageRoundTrips() {
         var request = new FollowMetadataRequest(7, 42, 1234, 500);
         Api api = ApiCatalog.get(ApiCatalog.FOLLOW_METADATA);
         List<Object> parts =
@@ -136,7 +136,7 @@ class FrameWriterTest {
         return bytes;
     }
 
-    /** What the socket would have seen. */
+    /** The bytes that would be written to the socket. */
     private static ByteBuffer join(List<Object> parts, byte[] file) {
         ByteBuffer frame = ByteBuffer.allocate(1 << 20);
         for (Object part : parts) {

@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.junit.jupiter.api.Test;
 
-/** What gateways pass on to each other arrives as it was. */
+/** The keyed writes that gateways forward to each other survive serialization. */
 class KeyedWriteTest {
 
     private static <T extends ApiMessage> T arrived(T sent, T empty) {
@@ -25,7 +25,7 @@ class KeyedWriteTest {
     }
 
     @Test
-    void anOutcomeAndARefusalArrive() {
+    void anOutcomeAndARejectionArrive() {
         var outcome = new KeyedOutcome(true, new byte[] {5});
 
         KeyedWriteResponse given =

@@ -2,7 +2,7 @@ package io.taffrail.protocol.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.UUID;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class QueueStateMessagesTest {
 
     @Test
-    void aChangeAndItsErrorSurviveTheWire() {
+    void aChangeAndItsErrorRoundTrip() {
         var change =
                 new QueueStateChange(
                         new QueueKey("g", new UUID(1, 2), 3), true, 4, 5, 7, new byte[] {6});
@@ -20,7 +20,7 @@ class QueueStateMessagesTest {
                 (short) 0);
         assertThat(request.change()).usingRecursiveComparison().isEqualTo(change);
 
-        var result = QueueStateResult.failed(Rejection.FENCED_LEADER_EPOCH, "fenced");
+        var result = QueueStateResult.failed(ErrorCode.FENCED_LEADER_EPOCH, "fenced");
         var response = new QueueStateResponse();
         response.read(
                 MessageUtil.toByteBufferAccessor(new QueueStateResponse(result), (short) 0),

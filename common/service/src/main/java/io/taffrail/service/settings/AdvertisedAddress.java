@@ -3,16 +3,15 @@ package io.taffrail.service.settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where clients are told to find a node, as people write it: a host, and a port if it is not the
- * one that the node listens on.
- *
- * @param port 0 for the one that it listens on
+ * A node's advertised address as users write it: a host, and a port if that differs from the bound
+ * port.
+ * @param port 0 for the bound port
  */
 public record AdvertisedAddress(String host, int port) {
 
     /**
      * @param text {@code host}, {@code host:port}, {@code ::1} or {@code [::1]:port}
-     * @throws IllegalArgumentException when what follows the host is not a port
+     * @throws IllegalArgumentException if the port is invalid
      */
     public static AdvertisedAddress parse(String text) {
         String port = portOf(text);
@@ -22,7 +21,7 @@ public record AdvertisedAddress(String host, int port) {
     }
 
     /**
-     * @throws IllegalArgumentException when it is not 0 to 65535
+     * @throws IllegalArgumentException if it is not a number from 0 to 65535
      */
     public static int port(String text) {
         try {
@@ -36,7 +35,7 @@ public record AdvertisedAddress(String host, int port) {
         throw new IllegalArgumentException("'" + text + "' is not a port: use 0 to 65535");
     }
 
-    /** An IPv6 address without brackets has colons itself. */
+    /** An IPv6 address without brackets also contains colons. */
     private static @Nullable String portOf(String text) {
         int colon = text.lastIndexOf(':');
         boolean isBehindName = colon >= 0 && text.indexOf(':') == colon;

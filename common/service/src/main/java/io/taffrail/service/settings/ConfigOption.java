@@ -6,16 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The option {@code --config FILE} of a service, whose other arguments are Spring's.
- *
- * @param file null when it is not given
+ * A service's {@code --config FILE} option. All other arguments are passed to Spring.
+ * @param file null if the option is absent
  */
 public record ConfigOption(@Nullable Path file, List<String> others) {
 
     public static final String NAME = "--config";
 
     /**
-     * @throws IllegalArgumentException when no file follows
+     * @throws IllegalArgumentException if the option has no file name
      */
     public static ConfigOption in(String... arguments) {
         Path file = null;

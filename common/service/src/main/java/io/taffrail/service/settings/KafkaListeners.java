@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's {@code listeners} and what goes with them. The listener between brokers is Taffrail's
- * own, that of controllers belongs to the controller, and all others are further listeners.
- *
- * @param own null when only the advertised address of it is set
+ * Kafka's {@code listeners} and related settings. The inter-broker listener becomes Taffrail's
+ * primary listener, the controller listener belongs to the controller, and all others are
+ * additional listeners.
+ * @param own null if only its advertised address is set
  */
 record KafkaListeners(
         @Nullable Listener own,
@@ -30,7 +30,7 @@ record KafkaListeners(
 
     static final String OWN_PROTOCOL = "security.inter.broker.protocol";
 
-    /** One address under its name. */
+    /** A listener's name and address. */
     record Listener(String name, String host, int port) {
 
         @Override
@@ -40,8 +40,8 @@ record KafkaListeners(
     }
 
     /**
-     * @param settings by Kafka's names
-     * @throws IllegalArgumentException when one cannot be read
+     * @param settings keyed by Kafka's names
+     * @throws IllegalArgumentException if a setting cannot be parsed
      */
     static KafkaListeners of(Map<String, Given> settings) {
         List<String> controllers =
@@ -73,7 +73,7 @@ record KafkaListeners(
         return new KafkaListeners(own, ownAdvertised, controller, bound, advertised);
     }
 
-    /** As in Kafka, the listener between nodes can be told by its protocol too. */
+    /** As in Kafka, the inter-broker listener can also be identified by its security protocol. */
     private static List<String> firstOfProtocol(
             List<Listener> listeners, Map<String, Given> settings) {
         Given map = settings.get(ListenerConfigs.LISTENER_SECURITY_PROTOCOL_MAP);
@@ -84,7 +84,8 @@ record KafkaListeners(
         Given wanted = settings.get(OWN_PROTOCOL);
         var found = new ArrayList<String>();
         for (Listener listener : listeners) {
-            // Never silently in plain text what was meant to be encrypted.
+            // Fails for an unknown protocol, so that a listener never silently falls back to
+            // plaintext.
             ListenerProtocol protocol = protocol(protocols, listener, map);
             if (wanted == null || protocol.name().equals(wanted.value())) {
                 found.add(listener.name());

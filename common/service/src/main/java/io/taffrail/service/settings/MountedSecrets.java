@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables by which Kafka's images name files in their folder of secrets: keys themselves, and
- * files with a password in them.
+ * The environment variables with which Kafka's container images name files in their secrets
+ * directory: key stores and password files.
  */
 final class MountedSecrets {
 
@@ -27,11 +27,10 @@ final class MountedSecrets {
     private MountedSecrets() {}
 
     /**
-     * The setting that such a variable stands for; null for all others.
-     *
-     * @param name the variable as the name of a setting
-     * @param file what it says
-     * @throws IllegalArgumentException when there is no such password
+     * The setting that such a variable corresponds to; null for any other variable.
+     * @param name the variable's name, converted to a setting name
+     * @param file the variable's value
+     * @throws IllegalArgumentException if the password file cannot be read
      */
     static @Nullable Given find(Path folder, String variable, String name, String file) {
         String ofKey = KEYS.get(name);

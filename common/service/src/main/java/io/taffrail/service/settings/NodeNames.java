@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's names for who and where a node is, as properties of a service. Made for the settings of
- * one place.
+ * Translates Kafka's settings for a node's identity and addresses into service properties. An
+ * instance handles the settings of one source.
  */
 final class NodeNames {
 
     /**
-     * Beside Kafka's names, those of the two options of {@code taffrail up} that it has none for.
+     * The setting names of the two options of {@code taffrail up} that have no Kafka equivalent.
      */
     static final String DATA = "taffrail.data";
 
@@ -50,7 +50,7 @@ final class NodeNames {
                     "controller.quorum.bootstrap.servers",
                     "controller.quorum.voters");
 
-    /** Receives a property that follows from a setting; the first of a name counts. */
+    /** Receives a property that is derived from a setting. The first value for a name wins. */
     interface Target {
         void put(Given from, String property, String value);
     }
@@ -69,7 +69,7 @@ final class NodeNames {
         return OF_LISTENERS.contains(name) || OTHERS.contains(name) || OF_UP.contains(name);
     }
 
-    /** Whether the setting was one of these, and is now taken care of. */
+    /** Collects the setting if it is one of these, and returns whether it is. */
     boolean take(Given setting) {
         boolean isOne = contain(setting.name());
         if (isOne) {
@@ -78,7 +78,7 @@ final class NodeNames {
         return isOne;
     }
 
-    /** To be called when all are taken, since some only have a meaning together. */
+    /** Call this after all settings are collected, because some depend on each other. */
     void translate(SettingsNotes notes) {
         namesOfListeners();
         switch (service) {
@@ -140,7 +140,7 @@ final class NodeNames {
         }
     }
 
-    /** The older name counts where the newer one is missing. */
+    /** The older {@code broker.id} applies if {@code node.id} is absent. */
     private void copyNodeId(String property) {
         Given older = use("broker.id");
         Given newer = use("node.id");
@@ -171,8 +171,8 @@ final class NodeNames {
     }
 
     /**
-     * Controllers and brokers each have a folder of their own in the one that is named, so that
-     * they can share a file.
+     * Controllers and brokers each use their own subdirectory, so that they can share a settings
+     * file.
      */
     private void folders() {
         Given older = use("log.dir");
@@ -180,7 +180,7 @@ final class NodeNames {
         Given option = use(DATA);
         Given logs = option != null ? option : newer != null ? newer : older;
         if (logs != null) {
-            // An option names one folder, whose name may have a comma.
+            // The option names a single directory, which may contain a comma.
             logs(logs, option != null ? List.of(option.value()) : words(logs));
         }
         Given metadata = use("metadata.log.dir");
@@ -213,7 +213,7 @@ final class NodeNames {
                 folder(parent).resolve("controller").toString());
     }
 
-    /** Whole, so that messages say where it is. */
+    /** An absolute path, so that messages show the full location. */
     private static Path folder(String name) {
         return Path.of(name).toAbsolutePath().normalize();
     }
@@ -238,7 +238,7 @@ final class NodeNames {
         }
     }
 
-    /** For settings that are for one listener, which all services have. */
+    /** Passes the listener names to all services, which need them for per-listener settings. */
     private void namesOfListeners() {
         KafkaListeners.Listener own = KafkaListeners.of(settings).own();
         Given bound = settings.get("listeners");
@@ -299,7 +299,7 @@ final class NodeNames {
         }
     }
 
-    /** Voters have their id before the address. */
+    /** A voter entry has the node id before the address. */
     private void controllers(String property) {
         Given voters = use("controller.quorum.voters");
         Given servers = use("controller.quorum.bootstrap.servers");

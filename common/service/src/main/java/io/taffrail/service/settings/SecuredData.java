@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The settings that {@code taffrail secure} writes into a data folder. A node that is started with
- * the folder goes by them without being told, so that it is never open by mistake.
+ * The settings that {@code taffrail secure} writes into a data directory. A node that starts with
+ * the directory applies them automatically, so that it is never unsecured by mistake.
  */
 final class SecuredData {
 
@@ -16,14 +16,14 @@ final class SecuredData {
     private static final String FOLDER = "data";
     private static final String USERS = "first-users";
 
-    /** What names the folder, in the order in which a node looks at them. */
+    /** The settings that name the directory, in order of precedence. */
     private static final List<String> NAMES = List.of(NodeNames.DATA, "log.dirs", "log.dir");
 
     private SecuredData() {}
 
     /**
-     * @param places the settings of each place, the strongest first
-     * @return empty where the folder is not secured
+     * @param places the settings of each source, in order of precedence
+     * @return empty if the directory is not secured
      */
     static List<Given> settings(List<List<Given>> places) {
         Path file = folder(places).resolve(FILE);

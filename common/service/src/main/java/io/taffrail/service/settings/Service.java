@@ -2,7 +2,7 @@ package io.taffrail.service.settings;
 
 import java.util.List;
 
-/** What a process runs, which decides where its settings go. */
+/** The service that a process runs, which determines the properties that its settings map to. */
 public enum Service {
     CONTROLLER("taffrail.controller.broker-defaults"),
     BROKER("taffrail.broker.kafka"),
@@ -22,7 +22,7 @@ public enum Service {
         this.settings = List.of(settings);
     }
 
-    /** The properties that a broker setting of Kafka becomes. */
+    /** The properties that a Kafka broker setting maps to. */
     List<String> propertiesOf(String setting) {
         return settings.stream().map(property -> property + "[" + setting + "]").toList();
     }

@@ -13,7 +13,7 @@ final class SettingsFile {
     private SettingsFile() {}
 
     /**
-     * @throws IllegalArgumentException that names the file, and the line if there is one
+     * @throws IllegalArgumentException naming the file, and the line if there is one
      */
     static List<Given> read(Path file) {
         return parse(file.toString(), TextFile.read(file, "Check the path after --config."));

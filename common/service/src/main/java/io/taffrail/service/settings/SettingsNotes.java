@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the one who wrote the settings should know about them at the start. Settings with the same
- * fate share a line, since a file made for Kafka can have many.
+ * Collects the warnings and notes about settings that are logged at startup. Settings with the same
+ * message share a line, because a file written for Kafka can have many.
  */
 final class SettingsNotes {
 
@@ -26,7 +26,7 @@ final class SettingsNotes {
                 .add(setting);
     }
 
-    /** One of the file that is known, does nothing, and is not missed either. */
+    /** Notes a known setting in the file that has no effect and is not needed. */
     void isNotNeeded(Given setting) {
         unneeded.add(setting);
     }
@@ -47,7 +47,7 @@ final class SettingsNotes {
         return lines;
     }
 
-    /** What is only worth knowing. */
+    /** Informational messages. */
     List<String> remarks() {
         return unneeded.isEmpty()
                 ? List.of()
@@ -56,7 +56,7 @@ final class SettingsNotes {
                                 .formatted(named(unneeded), unneeded.size() == 1 ? "is" : "are"));
     }
 
-    /** Where they are, and their names. */
+    /** The location and names of the settings. */
     private static String named(List<Given> settings) {
         Given first = settings.getFirst();
         String lines = String.join(", ", settings.stream().map(each -> "" + each.line()).toList());

@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Environment variables as Kafka's images take them: {@code KAFKA_NUM_PARTITIONS} is {@code
- * num.partitions}. Programs have variables of their own with this beginning, such as {@code
- * KAFKA_HOME}, so one that resembles no setting is left alone.
+ * Reads environment variables as Kafka's container images do: {@code KAFKA_NUM_PARTITIONS} is
+ * {@code num.partitions}. Other programs use the same prefix, as in {@code KAFKA_HOME}, so a
+ * variable that resembles no setting is ignored.
  */
 final class SettingsVariables {
 
     private static final String PREFIX = "KAFKA_";
 
     /**
-     * Kubernetes sets KAFKA_PORT where a service is called kafka. Who starts Kafka's image gives a
-     * node any id, and the data of a node keep theirs.
+     * Kubernetes sets KAFKA_PORT if a service is named kafka. Users of Kafka's image set an
+     * arbitrary node id, but a node's data must keep its id.
      */
     private static final Set<String> NOT_MEANT = Set.of("port", "node.id", "broker.id");
 
@@ -41,9 +41,8 @@ final class SettingsVariables {
                         }
                     }
                 });
-        // Spring reads the others that begin with TAFFRAIL_, but more than one property follows
-        // from
-        // these.
+        // Spring reads the other TAFFRAIL_ variables itself, but each of these maps to several
+        // properties.
         for (String name : NodeNames.OF_UP) {
             String variable = name.replace('.', '_').toUpperCase(Locale.ROOT);
             String value = environment.get(variable);

@@ -16,13 +16,13 @@ import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginTrackedValue;
 
 /**
- * Everything that a service is started with, as properties of that service. The command line goes
- * before variables, and these before the file. The file can change what `taffrail secure` has
- * written into the data directory, but cannot turn security off.
+ * All startup settings of a service, as its properties. The command line overrides environment
+ * variables, which override the file. The file can change what `taffrail secure` has written into
+ * the data directory, but cannot turn security off.
  */
 public final class StartSettings {
 
-    /** How the names begin that are the services' own; all others are Kafka's. */
+    /** The prefixes of the services' own properties. All other names are Kafka settings. */
     private static final List<String> OWN_NAMES =
             List.of("taffrail.", "server.", "spring.", "springdoc.", "management.", "logging.");
 
@@ -57,9 +57,9 @@ public final class StartSettings {
     }
 
     /**
-     * @param commandLine what is not Spring's on the command line
+     * @param commandLine the command-line settings that are not Spring's
      * @param file null for none
-     * @throws IllegalArgumentException when the file or a setting in it is invalid
+     * @throws IllegalArgumentException if the file or a setting in it is invalid
      */
     public static StartSettings read(
             Service service,
@@ -79,8 +79,8 @@ public final class StartSettings {
     }
 
     /**
-     * Whether Kafka's setting says who or where a node is: it has an effect at the start, though
-     * {@link SettingsReview} has a remedy for those who set it elsewhere.
+     * Whether a Kafka setting defines a node's identity or addresses. Such a setting takes effect
+     * at startup, although {@link SettingsReview} has a remedy for it when it is set elsewhere.
      */
     public static boolean isOfNode(String name) {
         return NodeNames.contain(name);
@@ -91,24 +91,24 @@ public final class StartSettings {
         return dataDirectory;
     }
 
-    /** The settings of the command line as Spring takes them. */
+    /** The command-line settings as Spring arguments. */
     public List<String> asArguments() {
         return ofCommandLine.entrySet().stream()
                 .map(property -> "--" + property.getKey() + "=" + property.getValue())
                 .toList();
     }
 
-    /** Those of variables, then those that secure the node, then those of the file. */
+    /** In order of precedence: environment variables, security settings, the file. */
     public List<OriginTrackedMapPropertySource> sources() {
         return sources;
     }
 
-    /** A line for each setting that will be missed. */
+    /** A warning for each setting that does not have its expected effect. */
     public List<String> warnings() {
         return notes.warnings();
     }
 
-    /** A line for settings that are taken and not needed. */
+    /** A note about the settings that are accepted but not needed. */
     public List<String> remarks() {
         return notes.remarks();
     }
@@ -131,7 +131,7 @@ public final class StartSettings {
         return List.copyOf(kept.values());
     }
 
-    /** What one place says. */
+    /** Translates the settings of one source. */
     private Map<String, Object> translate(List<Given> settings) {
         var properties = new LinkedHashMap<String, Object>();
         var nodeNames =
@@ -180,7 +180,8 @@ public final class StartSettings {
     private void brokerSetting(Map<String, Object> properties, Given setting) {
         String name = setting.name();
         if (decided.contains(name)) {
-            // In another unit it could count more than the one that a stronger place has.
+            // A synonym in another unit could otherwise override the value from a source with
+            // higher precedence.
             return;
         }
         ConfigKey key = BrokerConfigs.find(name);
@@ -215,7 +216,7 @@ public final class StartSettings {
                 property, OriginTrackedValue.of(setting.value(), new Place(setting.where())));
     }
 
-    /** What Spring names when a value does not fit. */
+    /** The location that Spring reports for an invalid value. */
     private record Place(String where) implements Origin {
         @Override
         public String toString() {

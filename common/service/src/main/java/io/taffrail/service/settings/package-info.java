@@ -1,6 +1,6 @@
 /**
- * What is set in a file, in variables and on the command line, as properties of the services. Owned
- * by the thread that starts the service.
+ * Translates settings from a file, environment variables and the command line into service
+ * properties. Owned by the thread that starts the service.
  */
 @NullMarked
 package io.taffrail.service.settings;

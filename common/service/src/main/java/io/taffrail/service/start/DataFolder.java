@@ -8,16 +8,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whether a service can keep its data in a folder, asked before anything begins there. */
+/** Checks, before a service starts, that it can store its data in a directory. */
 public final class DataFolder {
 
     private DataFolder() {}
 
     /**
-     * Releases as much of the reserve as a start needs.
-     *
-     * @param folder where a controller keeps its data
-     * @throws IllegalArgumentException when its disk has no room for a start
+     * Releases as much of the disk reserve as startup needs.
+     * @param folder a controller's data directory
+     * @throws IllegalArgumentException if its disk has too little space to start
      */
     public static void requireRoom(Path folder, String remedy) {
         try {
@@ -41,10 +40,9 @@ public final class DataFolder {
     }
 
     /**
-     * Makes the folder where there is none.
-     *
-     * @param remedy how another one is chosen
-     * @throws IllegalArgumentException when nothing can be written there
+     * Creates the directory if it does not exist.
+     * @param remedy how to choose another directory
+     * @throws IllegalArgumentException if the directory is not writable
      */
     public static void require(Path folder, String remedy) {
         Path existing = existing(folder);
@@ -62,7 +60,7 @@ public final class DataFolder {
         } catch (FileSystemException e) {
             reason = e.getReason() == null ? "it cannot be created" : e.getReason();
             if (reason.startsWith("No space")) {
-                // A broker on a full disk starts and serves what it has.
+                // A broker on a full disk still starts and serves its existing data.
                 return;
             }
         } catch (IOException e) {
@@ -72,7 +70,7 @@ public final class DataFolder {
                 "cannot store data in " + folder + " (" + reason + "): " + remedy);
     }
 
-    /** The folder, or what there is of the way to it. */
+    /** The directory, or its nearest existing ancestor. */
     private static Path existing(Path folder) {
         Path existing = folder.toAbsolutePath().normalize();
         while (!Files.exists(existing) && existing.getParent() != null) {

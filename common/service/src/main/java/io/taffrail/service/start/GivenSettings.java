@@ -10,8 +10,9 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Puts the settings of a start after the variables that Spring reads, and before the services' own
- * files. Spring reads those next, since a setting may name more of them.
+ * Adds the startup settings after the environment variables that Spring reads, and before the
+ * services' own configuration files. Spring loads those next, because a setting may name additional
+ * ones.
  */
 record GivenSettings(StartSettings settings)
         implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {

@@ -10,7 +10,9 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.unit.DataSize;
 
-/** Says in a sentence which value of which line Spring could not read, and what would do. */
+/**
+ * Describes in one sentence which value on which line Spring could not bind, and what is expected.
+ */
 final class InvalidValue {
 
     private static final Map<Class<?>, String> EXPECTED =
@@ -23,7 +25,7 @@ final class InvalidValue {
 
     private InvalidValue() {}
 
-    /** The sentence, or null when Spring knows more than this. */
+    /** The sentence, or null if Spring's own analysis is more informative. */
     static @Nullable String of(BindException failure) {
         Throwable innermost = failure;
         boolean isOfWrongType = false;
@@ -33,7 +35,7 @@ final class InvalidValue {
         }
         ConfigurationProperty property = failure.getProperty();
         if (property == null) {
-            // What a service says itself names the property.
+            // A service's own validation message already names the property.
             return innermost instanceof IllegalArgumentException ? innermost.getMessage() : null;
         }
         Class<?> type = failure.getTarget().getType().resolve(Object.class);
@@ -41,7 +43,7 @@ final class InvalidValue {
                 isOfWrongType
                         ? EXPECTED.get(ClassUtils.resolvePrimitiveIfNecessary(type))
                         : innermost.getMessage();
-        // This one has only the name again.
+        // A PropertySourceOrigin would only repeat the property's name.
         boolean hasPlace = !(property.getOrigin() instanceof PropertySourceOrigin);
         String where = hasPlace ? property.getOrigin() + ": " : "";
         return why == null

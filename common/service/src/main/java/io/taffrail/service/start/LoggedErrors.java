@@ -11,12 +11,12 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Sees every error that is logged, at whatever level. Tomcat, Netty, Spring and Ratis catch what a
- * request or a task throws, log it and go on, also when it says that memory is used up.
+ * Inspects every exception that is logged, at any level. Tomcat, Netty, Spring and Ratis catch
+ * whatever a request or task throws, log it and continue, even for an {@code OutOfMemoryError}.
  */
 final class LoggedErrors extends TurboFilter {
 
-    /** To be called when the logging is set up, which takes out the filters that are there. */
+    /** Call this after logging is initialized, because initialization removes existing filters. */
     static void watch() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
             logging.addTurboFilter(new LoggedErrors());

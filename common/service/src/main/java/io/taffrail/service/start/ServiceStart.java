@@ -25,13 +25,13 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Runs a service as the one purpose of its process. A start that fails ends the process with the
- * cause and the remedy in a line or two: a wrong port is far more common than they met a bug, and a
- * stack trace hides both.
+ * Runs a service as the only purpose of its process. If startup fails, the process exits with the
+ * cause and the remedy in a line or two: a wrong port is far more common than a bug, and a stack
+ * trace would hide both.
  */
 public final class ServiceStart {
 
-    /** They tell of the same failure again, at length. */
+    /** These loggers would report the same failure again, at length. */
     private static final Map<String, Object> QUIET =
             Map.of(
                     "logging.level.org.springframework.boot.SpringApplication", "off",
@@ -42,10 +42,10 @@ public final class ServiceStart {
                     "logging.level.org.apache.ratis.util.LifeCycle", "off",
                     "logging.level.org.apache.ratis.server.storage.RaftStorageDirectory", "off");
 
-    /** Of Tomcat's threads, those without which no request is taken. */
+    /** The name suffixes of the Tomcat threads without which no request is accepted. */
     private static final List<String> VITAL_OF_TOMCAT = List.of("-Acceptor", "-Poller");
 
-    /** As the JVM itself ends after a SIGTERM. */
+    /** The JVM's own exit status after a SIGTERM. */
     private static final int EXIT_SIGTERM = 143;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceStart.class);
@@ -53,8 +53,7 @@ public final class ServiceStart {
     private ServiceStart() {}
 
     /**
-     * Gives the running service, or ends the process.
-     *
+     * Returns the running service, or exits the process.
      * @param arguments Spring's, and {@code --config FILE}
      */
     public static ConfigurableApplicationContext run(
@@ -72,9 +71,8 @@ public final class ServiceStart {
     }
 
     /**
-     * The same for a service with options of its own.
-     *
-     * @param reading fails with what is wrong with the settings
+     * Runs a service that has its own options, or exits the process.
+     * @param reading reads the settings, and throws if they are invalid
      * @param arguments Spring's
      */
     public static ConfigurableApplicationContext run(
@@ -82,7 +80,7 @@ public final class ServiceStart {
             Supplier<StartSettings> reading,
             List<String> arguments) {
         OwnProcess.take();
-        // Who stops a start need not wait until what has begun is closed in order.
+        // A signal during startup exits immediately, without an orderly shutdown.
         var endAtOnce = new Thread(() -> Runtime.getRuntime().halt(EXIT_SIGTERM));
         Runtime.getRuntime().addShutdownHook(endAtOnce);
         try {
@@ -100,21 +98,24 @@ public final class ServiceStart {
             watchWebServer();
             return running;
         } catch (SpringApplication.AbandonedRunException e) {
-            // A tool that only wants to look at the context, and not to run it.
+            // Thrown for a tool that only inspects the context and does not run it.
             throw e;
         } catch (RuntimeException | Error e) {
             throw end(e);
         }
     }
 
-    /** Has a service that shares its process go by the settings of files and variables too. */
+    /**
+     * Applies the settings from files and environment variables to a service that shares its
+     * process.
+     */
     public static void give(SpringApplication application, StartSettings settings) {
         application.addListeners(new GivenSettings(settings));
     }
 
     private static ConfigurableApplicationContext run(
             SpringApplication application, StartSettings settings, String[] arguments) {
-        // Spring's own lines say the same as ours, and more than anyone needs.
+        // Spring's startup messages duplicate Taffrail's and are too verbose.
         application.setLogStartupInfo(false);
         application.addListeners(
                 new GivenSettings(settings),
@@ -124,7 +125,7 @@ public final class ServiceStart {
         return application.run(arguments);
     }
 
-    /** The first that is done when the logging is set up. */
+    /** The first step after logging is initialized. */
     private static void begin(StartSettings settings) {
         LoggedErrors.watch();
         LOG.info("taffrail {} on Java {}", Release.VERSION, Runtime.version());
@@ -133,10 +134,9 @@ public final class ServiceStart {
     }
 
     /**
-     * Ends the process, because its command line cannot be read.
-     *
+     * Exits the process because its command line is invalid.
      * @param command as it is typed after {@code taffrail}
-     * @return so that callers can say {@code throw}
+     * @return an exception, so that callers can write {@code throw}
      */
     public static IllegalArgumentException endAsMisunderstood(
             IllegalArgumentException failure, String command) {
@@ -157,10 +157,9 @@ public final class ServiceStart {
     }
 
     /**
-     * Ends the process, because what began after the service's own start has failed. Within another
-     * program only the service has failed, and its log says why.
-     *
-     * @return so that callers can say {@code throw}
+     * Exits the process because startup, or a step that follows it, has failed. If the service is
+     * embedded in another program, it only logs the failure.
+     * @return an exception, so that callers can write {@code throw}
      */
     public static synchronized IllegalStateException end(Throwable failure) {
         if (!OwnProcess.isTaken()) {
@@ -171,14 +170,15 @@ public final class ServiceStart {
         if (StartFailure.isBug(failure)) {
             LOG.error("this is a bug in Taffrail", failure);
         }
-        // What has started already keeps nothing that a crash would lose, and its farewell would
-        // bury the reason.
+        // The components that have started hold nothing that a crash would lose, and their shutdown
+        // messages would bury the reason.
         Runtime.getRuntime().halt(1);
         return new IllegalStateException(failure);
     }
 
     /**
-     * Comes after the files with settings are read, so that those go before, and before logging.
+     * Runs after the configuration files are loaded, so that they take precedence, and before
+     * logging is initialized.
      */
     private static final class QuietFailures
             implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {

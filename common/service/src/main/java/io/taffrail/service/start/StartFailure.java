@@ -15,13 +15,13 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
-/** Finds the cause of a failed start that a person can act on, among all that wraps it. */
+/** Finds the actionable cause of a failed startup in a chain of exceptions. */
 public final class StartFailure {
 
     /** H2's code for a database file that another process holds. */
     private static final int DATABASE_IN_USE = 90020;
 
-    /** Spring's words for the port of HTTP. */
+    /** Spring's message for the HTTP port. */
     private static final Pattern TAKEN_PORT = Pattern.compile("Port (\\d+) is already in use");
 
     private static final Pattern QUOTED_FILE = Pattern.compile("\"([^\"]+)/[^/\"]+\"");
@@ -37,7 +37,7 @@ public final class StartFailure {
                 .orElseGet(() -> innermost(causes));
     }
 
-    /** Whether a developer needs to see where it happened. */
+    /** Whether the failure is unexpected, so that a developer needs its stack trace. */
     public static boolean isBug(Throwable failure) {
         List<Throwable> causes = causes(failure);
         Throwable innermost = causes.getLast();
@@ -80,20 +80,20 @@ public final class StartFailure {
         if (cause instanceof BindException invalid) {
             return InvalidValue.of(invalid);
         }
-        // The cause of this one knows no address, and it names the remedy itself.
+        // This message names the address and the remedy, which its cause does not.
         return cause instanceof IOException && message.startsWith("cannot listen on")
                 ? message
                 : null;
     }
 
     /**
-     * What Spring knows of its own failures: settings of the wrong type, files that are not there.
+     * Spring's analysis of its own failures, such as settings of the wrong type or missing files.
      */
     private static Optional<String> analysed(Throwable failure) {
         List<FailureAnalyzer> analyzers =
                 SpringFactoriesLoader.forDefaultResourceLocation(
                                 StartFailure.class.getClassLoader())
-                        // Some want a context, and there is none.
+                        // Some analyzers need an application context, and there is none.
                         .load(
                                 FailureAnalyzer.class,
                                 SpringFactoriesLoader.FailureHandler.handleMessage((_, _) -> {}));

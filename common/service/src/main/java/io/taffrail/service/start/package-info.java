@@ -1,6 +1,6 @@
 /**
- * How every service's process begins, and what it says when it cannot. Owned by the thread that
- * starts the service.
+ * The startup of a service's process, and the reporting of startup failures. Owned by the thread
+ * that starts the service.
  */
 @NullMarked
 package io.taffrail.service.start;

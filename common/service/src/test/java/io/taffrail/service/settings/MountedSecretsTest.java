@@ -15,7 +15,7 @@ class MountedSecretsTest {
     @TempDir Path folder;
 
     @Test
-    void keysAndPasswordsLieInTheFolderThatKafkasImagesHaveForThem() throws IOException {
+    void keysAndPasswordsAreReadFromTheSecretsDirectoryOfKafkasImages() throws IOException {
         Files.writeString(folder.resolve("creds"), "changeit\n");
 
         assertThat(find("KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.filename", "node.jks"))

@@ -65,7 +65,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void aFileThatIsNotThereOrNoneIsNamed() throws Exception {
+    void aMissingOrInvalidFileIsNamed() throws Exception {
         Path missing = directory.resolve("missing");
         assertThatThrownBy(() -> SettingsFile.read(missing))
                 .hasMessage("File %s does not exist. Check the path after --config.", missing);

@@ -18,7 +18,7 @@ import org.springframework.boot.env.OriginTrackedMapPropertySource;
 
 class StartSettingsTest {
 
-    /** What Kafka 4.3 has in config/server.properties, without its comments. */
+    /** The config/server.properties of Kafka 4.3, without its comments. */
     private static final String OF_KAFKA =
             """
             process.roles=broker,controller
@@ -56,7 +56,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void aFileOfKafkaSaysWhereANodeIsAndWhatItDoes() throws IOException {
+    void aKafkaFileSetsTheAddressesAndRolesOfANode() throws IOException {
         StartSettings settings = read(Service.ALL, OF_KAFKA);
 
         assertThat(all(settings))
@@ -86,7 +86,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void aSingleServiceTakesWhatConcernsItFromTheSameFile() throws IOException {
+    void aSingleServiceReadsItsOwnSettingsFromTheSameFile() throws IOException {
         assertThat(all(read(Service.BROKER, OF_KAFKA)))
                 .containsEntry("taffrail.broker.controllers", "localhost:9093")
                 .containsEntry(
@@ -112,7 +112,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void furtherListenersAndDisksAreTakenOver() throws IOException {
+    void additionalListenersAndLogDirectoriesAreApplied() throws IOException {
         assertThat(
                         all(
                                 read(
@@ -141,14 +141,14 @@ class StartSettingsTest {
                 "listeners=9092|listeners contains the invalid listener '9092': use NAME://host:port, for"
                         + " example PLAINTEXT://localhost:9092"
             })
-    void aValueThatCannotHoldStopsTheStartWithItsLine(String line, String message)
+    void anInvalidValuePreventsTheStartAndNamesItsLine(String line, String message)
             throws IOException {
         assertThatThrownBy(() -> read(Service.ALL, "# mine\n" + line))
                 .hasMessage(file + ", line 2: " + message);
     }
 
     @Test
-    void whatIsToBeEncryptedReachesEveryServiceWithTheNameOfItsListener() throws IOException {
+    void tlsSettingsReachEveryServiceWithTheNameOfItsListener() throws IOException {
         String lines =
                 """
                 listeners=INSIDE://:9092,CLIENTS://:9093,CONTROLLER://:9094
@@ -171,7 +171,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void theListenerBetweenNodesCanBeToldByItsProtocol() throws IOException {
+    void theInterNodeListenerCanBeSelectedByItsProtocol() throws IOException {
         assertThat(
                         all(
                                 read(
@@ -194,7 +194,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void aSecretInTheCommandThatStartsTheNodeIsWarnedOf() throws IOException {
+    void aSecretOnTheCommandLineCausesAWarning() throws IOException {
         StartSettings settings =
                 StartSettings.read(
                         Service.BROKER,
@@ -209,7 +209,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void whatWillBeMissedIsToldWithItsLineAndTheNearestName() throws IOException {
+    void anIgnoredSettingIsReportedWithItsLineAndTheClosestName() throws IOException {
         assertThat(
                         read(
                                         Service.ALL,
@@ -232,7 +232,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void theCommandLineGoesBeforeVariablesAndTheseBeforeTheFileInWhateverUnit() throws IOException {
+    void optionsOverrideVariablesWhichOverrideTheFileInAnyUnit() throws IOException {
         Files.writeString(file, "log.retention.ms=1\nlog.roll.ms=7\nnum.partitions=7\n");
         StartSettings settings =
                 StartSettings.read(
@@ -252,7 +252,10 @@ class StartSettingsTest {
                         "taffrail.broker.kafka[log.retention.minutes]");
     }
 
-    /** What Testcontainers' KafkaContainer sets, in an image that says where the data are. */
+    /**
+     * The variables that Testcontainers' KafkaContainer sets, in an image that sets the data
+     * directory.
+     */
     @Test
     void theVariablesOfAProgramThatStartsKafkasImageAreUnderstood() {
         StartSettings settings =
@@ -312,7 +315,7 @@ class StartSettingsTest {
         return StartSettings.read(service, List.of(), Map.of(), Files.writeString(file, text));
     }
 
-    /** Those of variables and of the file, as text. */
+    /** The settings from variables and from the file, as text. */
     private static Map<String, String> all(StartSettings settings) {
         var properties = new LinkedHashMap<String, String>();
         for (OriginTrackedMapPropertySource source : settings.sources()) {
@@ -354,7 +357,7 @@ class StartSettingsTest {
     }
 
     @Test
-    void aSecuredFolderIsNotOpenedByTheFile() throws IOException {
+    void theFileCannotDisableTheSecurityOfASecuredDirectory() throws IOException {
         Path data = Files.createDirectory(directory.resolve("secured"));
         Files.writeString(
                 data.resolve("security.properties"),

@@ -24,7 +24,7 @@ class StartFailureTest {
     @TempDir Path directory;
 
     @Test
-    void aTakenPortIsNamedHoweverDeepItLies() {
+    void aPortInUseIsNamedAtAnyDepthOfTheCauseChain() {
         assertThat(
                         reason(
                                 new UncheckedIOException(
@@ -38,7 +38,7 @@ class StartFailureTest {
     }
 
     @Test
-    void aFolderThatAnotherProcessHoldsIsNamed() {
+    void aDirectoryLockedByAnotherProcessIsNamed() {
         var held =
                 new SQLException(
                         "Database may be already in use: \"/data/controller/projection.mv.db\"",
@@ -48,7 +48,7 @@ class StartFailureTest {
     }
 
     @Test
-    void aSettingThatIsNoneIsToldInOurOwnWords() {
+    void anInvalidSettingIsReportedWithItsOwnMessage() {
         var setting = new IllegalArgumentException("log.retention.hours soon is not a number");
         assertThat(reason(setting)).isEqualTo("log.retention.hours soon is not a number");
         assertThat(StartFailure.isBug(wrapped(setting))).isFalse();
@@ -61,7 +61,7 @@ class StartFailureTest {
                 "taffrail.metrics.partitions-max|many|is not an integer",
                 "taffrail.metrics.partitions-max|-1|is negative: use 0 for totals only",
             })
-    void aValueThatSpringCannotBindIsNamedWithWhatWouldDo(String name, String value, String why) {
+    void aValueThatSpringCannotBindIsNamedWithTheValidValues(String name, String value, String why) {
         var binder = new Binder(new MapConfigurationPropertySource(Map.of(name, value)));
         assertThatThrownBy(() -> binder.bind("taffrail.metrics", ScrapeProperties.class))
                 .satisfies(failure ->
@@ -69,14 +69,14 @@ class StartFailureTest {
     }
 
     @Test
-    void aBugIsShownWithItsPlace() {
+    void aBugIsShownWithItsLocation() {
         assertThat(StartFailure.isBug(wrapped(new NullPointerException("x is null")))).isTrue();
         assertThat(reason(new NullPointerException("x is null")))
                 .isEqualTo("NullPointerException: x is null");
     }
 
     @Test
-    void aFolderIsMadeOrRefusedWithTheReason() throws IOException {
+    void aDirectoryIsCreatedOrRejectedWithTheReason() throws IOException {
         Path folder = directory.resolve("é/data");
         DataFolder.require(folder, "choose another");
         assertThat(folder).isEmptyDirectory();

@@ -1,6 +1,9 @@
 package io.taffrail.sql.process;
 
-/** The process of the engine is gone, and the statement has no answer. Another one gets its own. */
+/**
+ * The engine process exited before the statement had a result. The next statement gets a new
+ * process.
+ */
 public final class EngineEnded extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

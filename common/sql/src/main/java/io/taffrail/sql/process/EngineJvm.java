@@ -16,16 +16,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Starts the JVM of an engine: the Java of this process, and only the jars that an engine needs.
+ * Starts an engine's JVM with this process's Java runtime and only the jars that the engine needs.
  */
 final class EngineJvm {
 
-    /** As the JVM ends when its heap is full. */
+    /** The JVM's exit status when its heap is full. */
     static final int EXIT_OUT_OF_MEMORY = 3;
 
     private static final String ENGINE = "org/duckdb/DuckDBDriver.class";
 
-    /** A class of each jar. */
+    /** One class from each required jar. */
     private static final List<String> CLASSES =
             List.of(
                     "io/taffrail/sql/SqlEngine.class",
@@ -35,12 +35,12 @@ final class EngineJvm {
                     ENGINE);
 
     /**
-     * The heap has two portions of records and an answer, of 8 MB each, and copies of them. What is
-     * printed, by a crash too, must not come between the messages on standard output.
+     * The heap holds two batches of records and a result, 8 MB each, and copies of them. JVM
+     * output, including that of a crash, must not mix with the messages on standard output.
      */
     private static final List<String> OPTIONS =
             List.of(
-                    // All at once, so that the limit below never meets the heap.
+                    // Allocated up front, so that heap growth never hits the process limit below.
                     "-Xms96m",
                     "-Xmx96m",
                     "-XX:+UseSerialGC",
@@ -51,24 +51,27 @@ final class EngineJvm {
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow");
 
-    /** For the heap, the JVM itself, and what the engine takes without counting it. */
+    /** For the heap, the JVM itself, and the memory that the engine does not account for. */
     private static final long BESIDE_ENGINE_BYTES = 256 << 20;
 
     /**
-     * The engine's own limit leaves out the vectors that it computes with: two thousand long texts
-     * would take all memory of the machine. So the system limits the process.
+     * The engine's own limit excludes its working vectors, so two thousand long strings could
+     * exhaust the machine's memory. The operating system therefore limits the process.
      */
     private static final List<String> LIMITED =
             List.of("/bin/sh", "-c", "ulimit -d \"$0\" 2>/dev/null; exec \"$@\"");
 
-    /** Options in JAVA_TOOL_OPTIONS are for this process, and secrets are none of the engine's. */
+    /**
+     * The only variables that are passed on. JAVA_TOOL_OPTIONS is meant for this process, and the
+     * engine must not see secrets.
+     */
     private static final Set<String> VARIABLES =
             Set.of("LANG", "LC_ALL", "LC_CTYPE", "LD_LIBRARY_PATH");
 
     private EngineJvm() {}
 
     /**
-     * @throws SqlFailure when there can be none here, with the reason
+     * @throws SqlFailure with the reason, if the process cannot be started
      */
     static Process start(long memoryBytes) {
         try {
@@ -87,7 +90,8 @@ final class EngineJvm {
                             EngineMain.class.getName(),
                             Long.toString(memoryBytes)));
             var command = new ProcessBuilder(words);
-            // A JVM that crashes writes its report there, and the cause to standard error too.
+            // A JVM that crashes writes its report there, and also prints the cause to standard
+            // error.
             command.directory(folder.path().toFile());
             command.environment().keySet().retainAll(VARIABLES);
             try {
@@ -123,7 +127,7 @@ final class EngineJvm {
         }
         Set<Path> places = new LinkedHashSet<>();
         for (String each : CLASSES) {
-            // The engine's library is in one jar for each kind of processor, all with its classes.
+            // The engine has one jar per CPU architecture, and each contains its classes.
             for (URL found : Collections.list(loader.getResources(each))) {
                 places.add(place(found.toString(), each));
             }
@@ -131,7 +135,7 @@ final class EngineJvm {
         return places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** The jar or folder with that class. */
+    /** The jar or directory that contains the class. */
     static Path place(String url, String name) {
         String jar = "jar:";
         String within = url.startsWith(jar) ? "!/" + name : name;

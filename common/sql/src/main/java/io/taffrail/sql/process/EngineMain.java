@@ -18,14 +18,14 @@ import java.nio.file.Path;
 import java.util.concurrent.SynchronousQueue;
 
 /**
- * The process in which an engine runs: {@link EngineProcess} starts it, sends it statements, and
- * reads records for it. It ends as soon as the process that started it is gone, whatever it is at.
+ * The main class of an engine process. {@link EngineProcess} starts it, sends it statements, and
+ * reads records for it. It exits as soon as its parent process is gone, even during a statement.
  */
 public final class EngineMain {
 
     private static final int EXIT_BROKEN = 70;
 
-    /** The engine reads nested statements by recursion. */
+    /** The engine parses nested statements recursively. */
     private static final long STACK_BYTES = 16 << 20;
 
     private final ProcessFolder folder =
@@ -33,7 +33,7 @@ public final class EngineMain {
     private final EngineLimits limits;
     private final WireWriter out;
 
-    /** From the thread that reads the input to that of the statement. */
+    /** Passes responses from the thread that reads the input to the statement's thread. */
     private final SynchronousQueue<ToEngine> answers = new SynchronousQueue<>();
 
     private EngineMain(EngineLimits limits, WireWriter out) {
@@ -42,7 +42,7 @@ public final class EngineMain {
     }
 
     /**
-     * @param arguments how many bytes the engine may take
+     * @param arguments the engine's memory limit in bytes
      */
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
@@ -50,21 +50,21 @@ public final class EngineMain {
             Runtime.getRuntime().halt(EXIT_BROKEN);
         });
         var out = new WireWriter(new FileOutputStream(FileDescriptor.out));
-        // What a library prints must not come between the messages.
+        // Output from libraries must not mix with the messages.
         System.setOut(System.err);
         endFirstWhenMemoryIsShort();
-        // One thread, and nothing on a disk, which may be that of a broker.
+        // One thread and no spilling, because the disk may be a broker's.
         var limits = new EngineLimits(Long.parseLong(arguments[0]), 1, Path.of(""));
         new EngineMain(limits, out)
                 .serve(new WireReader(new FileInputStream(FileDescriptor.in), ToEngine.BYTES_MAX));
     }
 
-    /** The system would otherwise end the largest process, which may be a broker. */
+    /** The OOM killer would otherwise pick the largest process, which may be a broker. */
     private static void endFirstWhenMemoryIsShort() {
         try {
             Files.writeString(Path.of("/proc/self/oom_score_adj"), "1000");
         } catch (IOException e) {
-            // Then the system chooses.
+            // The operating system's default then applies.
             return;
         }
     }
@@ -83,7 +83,7 @@ public final class EngineMain {
                 }
             }
         } catch (EOFException e) {
-            // A statement may still compute.
+            // A statement may still be running.
             folder.delete();
             Runtime.getRuntime().halt(0);
         }
@@ -91,7 +91,7 @@ public final class EngineMain {
 
     private FromEngine outcome(String sql) {
         try (var engine = new SqlEngine(new RemoteTopics(this::ask), limits)) {
-            // The engine has unpacked its library there, 70 MB, and uses it now.
+            // The engine has extracted its 70 MB library there, and has loaded it by now.
             folder.clear();
             var rows = new JsonRows();
             engine.run(sql, rows);
@@ -114,7 +114,7 @@ public final class EngineMain {
         try {
             message.write(out);
         } catch (IOException e) {
-            // The other process is gone.
+            // The parent process is gone.
             Runtime.getRuntime().halt(0);
         }
     }

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An engine in a process of its own, which answers one statement after the other. */
+/** An engine in its own process, which runs one statement at a time. */
 public final class EngineProcess {
 
     private static final int END_S_MAX = 5;
@@ -18,7 +18,7 @@ public final class EngineProcess {
     private final WireWriter out;
     private final WireReader in;
 
-    /** Whether the last statement left it in order. */
+    /** Whether the last statement left it reusable. */
     private volatile boolean isReady = true;
 
     private EngineProcess(Process process) {
@@ -28,7 +28,7 @@ public final class EngineProcess {
     }
 
     /**
-     * @throws SqlFailure when there can be none here, with the reason
+     * @throws SqlFailure with the reason, if the process cannot be started
      */
     static EngineProcess start(long memoryBytes) {
         return new EngineProcess(EngineJvm.start(memoryBytes));
@@ -40,10 +40,9 @@ public final class EngineProcess {
 
     /**
      * Runs one statement. The calling thread reads the records that it needs.
-     *
-     * @throws SqlFailure when it cannot be answered
-     * @throws EngineEnded when the process ended meanwhile
-     * @throws RuntimeException what the topics threw
+     * @throws SqlFailure if the statement fails
+     * @throws EngineEnded if the process exits during the statement
+     * @throws RuntimeException whatever the topics threw
      */
     public JsonAnswer answer(String sql, Topics topics) {
         isReady = false;
@@ -68,7 +67,7 @@ public final class EngineProcess {
                         return answer;
                     }
                     case Failed(String why) -> {
-                        // The engine keeps some of the memory that it had.
+                        // After running out of memory, the engine retains some of it.
                         isReady = !why.startsWith(SqlFailure.OUT_OF_MEMORY);
                         requireNo(refusal);
                         throw new SqlFailure(why);
@@ -87,7 +86,7 @@ public final class EngineProcess {
     }
 
     private RuntimeException ended(IOException cause) {
-        // What has ended by itself keeps its exit code.
+        // A process that has already exited keeps its exit status.
         end();
         try {
             if (process.waitFor(END_S_MAX, TimeUnit.SECONDS)
@@ -100,12 +99,12 @@ public final class EngineProcess {
         return new EngineEnded(cause);
     }
 
-    /** Ends the process at once, from any thread. It has nothing that could be lost. */
+    /** Kills the process, from any thread. It has no state that could be lost. */
     public void end() {
         process.destroyForcibly();
     }
 
-    /** For tests that do to it what a system does. */
+    /** For tests that simulate failures of the process. */
     Process process() {
         return process;
     }

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each statement a process with an engine. Its start takes a second, so one is kept for the
- * next statement, for some minutes. Any thread may use this.
+ * Provides an engine process for each statement. Starting one takes a second, so one idle process
+ * is kept for a few minutes. Thread-safe.
  */
 public final class EngineProcesses implements AutoCloseable {
 
@@ -22,8 +22,7 @@ public final class EngineProcesses implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * @param memoryBytes what the engine of each process may take; the process takes up to 256 MB
-     *     beside it
+     * @param memoryBytes the memory limit of each engine; its process uses up to 256 MB more
      */
     public EngineProcesses(long memoryBytes) {
         this.memoryBytes = memoryBytes;
@@ -34,7 +33,7 @@ public final class EngineProcesses implements AutoCloseable {
     }
 
     /**
-     * @throws SqlFailure when there can be none here, with the reason
+     * @throws SqlFailure with the reason, if a process cannot be started
      */
     public synchronized EngineProcess take() {
         EngineProcess engine = kept;
@@ -46,7 +45,7 @@ public final class EngineProcesses implements AutoCloseable {
         return engine;
     }
 
-    /** Takes it back, after its statement. */
+    /** Returns a process to the pool after its statement. */
     public synchronized void giveBack(EngineProcess engine) {
         taken.remove(engine);
         if (isClosed || kept != null || !engine.isReady()) {
@@ -66,7 +65,7 @@ public final class EngineProcesses implements AutoCloseable {
         }
     }
 
-    /** Ends all processes, also those that are at a statement. */
+    /** Kills all processes, including those that are running a statement. */
     @Override
     public synchronized void close() {
         isClosed = true;

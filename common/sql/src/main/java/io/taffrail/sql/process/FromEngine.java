@@ -6,23 +6,24 @@ import java.io.IOException;
 import java.util.OptionalLong;
 
 /**
- * What the process of an engine says of its statement: questions about topics, then the outcome.
+ * The messages that an engine process sends for a statement: requests about topics, then the
+ * outcome.
  */
 sealed interface FromEngine {
 
-    /** The rows of an answer take up to 8 MB. */
+    /** The rows of a result take up to 8 MB. */
     int BYTES_MAX = 12 << 20;
 
-    /** Each is answered by one {@link ToEngine}. */
+    /** Each gets one {@link ToEngine} in response. */
     sealed interface Question extends FromEngine {}
 
-    /** Which topics there are. */
+    /** Requests the topic names. */
     record AskNames() implements Question {}
 
     /** See {@link io.taffrail.sql.Topics#onUnknown}. */
     record Unknown(String name) implements Question {}
 
-    /** The topics that a statement opens have numbers, from 0. */
+    /** The topics that a statement opens are numbered from 0. */
     record Open(String topic, OptionalLong sinceMs) implements Question {}
 
     record Newest(int log) implements Question {}
@@ -31,11 +32,11 @@ sealed interface FromEngine {
     record AskType(int log) implements Question {}
 
     /**
-     * @param scan a number that the engine chose; the first question begins the scan
+     * @param scan a number that the engine chooses; its first request starts the scan
      */
     record Next(int log, int scan, RecordParts parts) implements Question {}
 
-    /** The rest of a scan is not wanted. */
+    /** Ends a scan early. */
     record Close(int scan) implements Question {}
 
     record Answered(JsonAnswer answer) implements FromEngine {}

@@ -4,11 +4,10 @@ import io.taffrail.sql.ResultSink.ResultColumn;
 import java.util.List;
 
 /**
- * An answer as it leaves the process of the engine.
- *
- * @param rows arrays in JSON, with commas in between
- * @param hasMore whether there are more rows than these
- * @param notes what did not fit
+ * A statement's result, as the engine process returns it.
+ * @param rows comma-separated JSON arrays
+ * @param hasMore whether the result has additional rows
+ * @param notes warnings about omitted or changed values
  */
 public record JsonAnswer(
         List<ResultColumn> columns, byte[] rows, boolean hasMore, List<String> notes) {}

@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes an answer as JSON for browsers, and ends it when it is large. */
+/** Writes a result as JSON for browsers, and truncates it if it is large. */
 final class JsonRows implements ResultSink {
 
     private static final int ROWS_MAX = 10_000;
 
-    /** They are in memory until they are sent. */
+    /** The rows stay in memory until they are sent. */
     private static final int BYTES_MAX = 8 << 20;
 
-    /** JavaScript's numbers are exact up to here. */
+    /** The largest integer that JavaScript represents exactly. */
     private static final long EXACT_MAX = (1L << 53) - 1;
 
     private static final int EXACT_DIGITS = 15;
@@ -59,7 +59,10 @@ final class JsonRows implements ResultSink {
         return false;
     }
 
-    /** What a parser would round is text; that of a browser also lays JSON out anew. */
+    /**
+     * Values that a parser would round become strings, as does JSON, which a browser would
+     * reformat.
+     */
     private static @Nullable Object exact(@Nullable Object cell) {
         return switch (cell) {
             case JsonText json -> json.text();
@@ -83,9 +86,8 @@ final class JsonRows implements ResultSink {
     }
 
     /**
-     * The whole answer, after the last row.
-     *
-     * @param notes of the engine
+     * The complete result, after the last row.
+     * @param notes the engine's warnings
      */
     JsonAnswer answer(List<String> notes) {
         List<String> all = new ArrayList<>(notes);

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 
-/** Answers what the engine of another process asks about topics, for one statement. */
+/** Serves an engine process's requests about topics, for one statement. */
 final class OpenedTopics implements AutoCloseable {
 
     private final Topics topics;
@@ -33,7 +33,7 @@ final class OpenedTopics implements AutoCloseable {
     }
 
     /**
-     * @throws RuntimeException what the topics threw: the statement ends with it
+     * @throws RuntimeException whatever the topics threw, which fails the statement
      */
     ToEngine answer(Question question) {
         return switch (question) {

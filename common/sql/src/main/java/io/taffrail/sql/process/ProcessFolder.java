@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The folder of one process, for its temporary files and the report of a JVM that crashed. Both
- * processes delete it, since either may be the last one.
+ * The directory for one process's temporary files and JVM crash report. Both processes delete it,
+ * because either may be the last to exit.
  */
 record ProcessFolder(Path path) {
 
@@ -15,14 +15,14 @@ record ProcessFolder(Path path) {
         return new ProcessFolder(Files.createTempDirectory("taffrail-sql-"));
     }
 
-    /** Deletes what is in it; the system keeps what a process still uses. */
+    /** Deletes its contents. The operating system keeps the files that a process still has open. */
     void clear() {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
             for (Path file : files) {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            // It is gone, or the system clears its temporary files later.
+            // It is already gone, or the operating system cleans it up later.
             return;
         }
     }
@@ -32,7 +32,7 @@ record ProcessFolder(Path path) {
         try {
             Files.deleteIfExists(path);
         } catch (IOException e) {
-            // As above.
+            // It is already gone, or the operating system cleans it up later.
             return;
         }
     }

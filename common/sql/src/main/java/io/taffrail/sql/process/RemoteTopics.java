@@ -27,10 +27,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The topics of the other process, for one statement of this one. */
+/** The parent process's topics, for one statement in the engine process. */
 final class RemoteTopics implements Topics {
 
-    /** The other process knows why, and ends the statement with its own reason. */
+    /** The parent process knows the reason, and fails the statement with its own exception. */
     static final class Refusal extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -45,7 +45,7 @@ final class RemoteTopics implements Topics {
     private int scans;
 
     /**
-     * @param other answers questions, one at a time
+     * @param other handles requests, one at a time
      */
     RemoteTopics(Function<Question, ToEngine> other) {
         this.other = other;
@@ -106,7 +106,9 @@ final class RemoteTopics implements Topics {
             return records;
         }
 
-        /** The engine has one thread here, which reads all; another one finds nothing left. */
+        /**
+         * The engine has one thread here, which reads everything. Any other reader gets no records.
+         */
         @Override
         public Supplier<RecordReader> scan(RecordParts parts) {
             int scan = scans++;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What the process of the engine is told: a statement, and then the answers to its questions. */
+/** The messages to an engine process: a statement, and then the responses to its requests. */
 sealed interface ToEngine {
 
-    /** Records come in portions of 8 MB, of which the last record may be larger. */
+    /** Records arrive in batches of 8 MB, which the last record may exceed. */
     int BYTES_MAX = 32 << 20;
 
     /** Begins a statement. */
@@ -19,10 +19,10 @@ sealed interface ToEngine {
     /** The names of topics. */
     record Names(List<String> names) implements ToEngine {}
 
-    /** A topic was opened, and has about so many records. */
+    /** A topic was opened, and has approximately this many records. */
     record Opened(long records) implements ToEngine {}
 
-    /** The next records; none at the end. */
+    /** The next records; empty at the end. */
     record Records(List<TopicRecord> records) implements ToEngine {}
 
     /** The description of a topic's newest schema; empty if it has none. */
@@ -30,7 +30,7 @@ sealed interface ToEngine {
 
     record Done() implements ToEngine {}
 
-    /** The statement cannot go on. The reason stays where it arose. */
+    /** The statement cannot continue. The parent process keeps the reason. */
     record Refused() implements ToEngine {}
 
     default void write(WireWriter out) throws IOException {

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads messages of the other process. It may be broken and say anything, so each length is
- * compared with what is left of the largest message before memory is taken for it.
+ * Reads the other process's messages. That process may be faulty, so each length is checked against
+ * the rest of the message size limit before memory is allocated.
  */
 final class WireReader {
 
@@ -20,12 +20,12 @@ final class WireReader {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** How one element of a list is read. */
+    /** Reads one element of a list. */
     interface Element<T> {
         T read() throws IOException;
     }
 
-    /** What an element of a list takes beside its bytes. */
+    /** The memory overhead of a list element. */
     private static final int ELEMENT_BYTES = 32;
 
     private final DataInputStream in;
@@ -33,7 +33,7 @@ final class WireReader {
     private int left;
 
     /**
-     * @param bytesMax of a message
+     * @param bytesMax the maximum size of a message
      */
     WireReader(InputStream in, int bytesMax) {
         this.bytesMax = bytesMax;
@@ -42,8 +42,7 @@ final class WireReader {
 
     /**
      * Waits for the next message.
-     *
-     * @throws EOFException when the other process is gone
+     * @throws EOFException if the other process is gone
      */
     char kind() throws IOException {
         left = bytesMax;
@@ -101,7 +100,7 @@ final class WireReader {
 
     <T> List<T> list(Element<T> one) throws IOException {
         int count = number();
-        // It takes memory as its elements arrive.
+        // Not presized, so that memory is allocated only as elements arrive.
         List<T> elements = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             take(ELEMENT_BYTES);

@@ -13,7 +13,7 @@ final class WireWriter {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** How one element of a list is written. */
+    /** Writes one element of a list. */
     interface Element<T> {
         void write(T element) throws IOException;
     }

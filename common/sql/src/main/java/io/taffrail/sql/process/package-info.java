@@ -1,7 +1,7 @@
 /**
- * An engine in a process of its own, so that a fault of its library ends no other one. The two
- * processes speak over the standard input and output of the engine's, one statement at a time. A
- * process is used by one thread; any thread may end it.
+ * Runs an engine in its own process, so that a crash of its native library affects no other
+ * process. The two processes communicate over the engine's standard input and output, one statement
+ * at a time. A process is used by one thread, but any thread may kill it.
  */
 @NullMarked
 package io.taffrail.sql.process;

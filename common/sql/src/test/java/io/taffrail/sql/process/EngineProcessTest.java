@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Statements in a process of its own, which the tests share as long as it lives. */
+/** Runs statements in a separate process, which the tests share until it exits. */
 @Tag("slow")
 class EngineProcessTest {
 
@@ -60,14 +60,14 @@ class EngineProcessTest {
                                                     MemoryTopics.record(i, "{\"n\":" + i + "}")));
 
     @Test
-    void anAnswerIsThatOfTheEngine() {
+    void theResultMatchesThatOfTheEngine() {
         for (String sql :
                 new String[] {
                     "SELECT *, TRY_CAST(id AS HUGEINT) * 1000 FROM orders ORDER BY \"offset\"",
                     "SELECT count(*), sum(n) FROM many WHERE timestamp > TIMESTAMPTZ '2020-01-01 00:00:00+00'",
                     "SELECT a.n FROM many a JOIN many b USING (n) ORDER BY n",
                     "SELECT repeat('x', 1000) FROM many",
-                    // More than the memory at once.
+                    // Larger in total than the memory limit.
                     "SELECT value FROM letters",
                     "SELECT day FROM days",
                     "SHOW TABLES"
@@ -91,7 +91,7 @@ class EngineProcessTest {
     }
 
     @Test
-    void whatATopicRefusesIsTheFailure() {
+    void aTopicsRejectionBecomesTheFailure() {
         var refusal = new IllegalArgumentException("no right to read it");
         topics.with(
                 "secret",
@@ -106,9 +106,9 @@ class EngineProcessTest {
         assertThat(text(answer("SELECT 1"))).isEqualTo("[1]");
     }
 
-    /** The engine counts neither the texts of a vector, nor what other code takes. */
+    /** The engine tracks neither the strings of a vector nor the memory of other code. */
     @Test
-    void aStatementThatNeedsTooMuchMemoryIsRefused() {
+    void aStatementThatNeedsTooMuchMemoryIsRejected() {
         assertThatThrownBy(() -> answer("SELECT repeat('x', 200000) FROM many"))
                 .isInstanceOf(SqlFailure.class)
                 .hasMessageStartingWith(SqlFailure.OUT_OF_MEMORY);
@@ -116,13 +116,13 @@ class EngineProcessTest {
     }
 
     @Test
-    void aProcessEndsWithTheOneThatStartedItAlsoWhileItComputes() throws Exception {
+    void theProcessExitsWithItsParentEvenWhileItComputes() throws Exception {
         var reads = new AtomicInteger();
         var isRead = new CompletableFuture<JsonAnswer>();
         topics.with(
                 "factors",
                 () -> {
-                    // The first time is for the columns.
+                    // The first read is for the columns.
                     if (reads.incrementAndGet() == 2) {
                         isRead.complete(null);
                     }
@@ -137,7 +137,7 @@ class EngineProcessTest {
                                 topics));
         CompletableFuture.anyOf(isRead, endless).get(20, TimeUnit.SECONDS);
 
-        // As the system does it when the other process is gone.
+        // The operating system does this when the parent process exits.
         engine.process().getOutputStream().close();
 
         assertThat(engine.process().waitFor(20, TimeUnit.SECONDS)).isTrue();

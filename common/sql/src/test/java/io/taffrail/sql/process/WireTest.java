@@ -12,18 +12,18 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Messages of a process that may be broken. */
+/** Messages from a process that may be faulty. */
 class WireTest {
 
     private static final byte[] NAMES = written(new ToEngine.Names(List.of("orders", "ü")));
 
     @Test
-    void aMessageArrivesAsItWasSent() throws IOException {
+    void aMessageRoundTrips() throws IOException {
         assertThat(read(NAMES)).isEqualTo(new ToEngine.Names(List.of("orders", "ü")));
     }
 
     @Test
-    void aMessageThatBreaksOffIsTheEnd() {
+    void aTruncatedMessageEndsTheStream() {
         for (int bytes = 0; bytes < NAMES.length; bytes++) {
             byte[] part = Arrays.copyOf(NAMES, bytes);
             assertThatThrownBy(() -> read(part)).isInstanceOf(EOFException.class);
@@ -31,7 +31,7 @@ class WireTest {
     }
 
     @Test
-    void noLengthTakesMoreMemoryThanAMessageMay() {
+    void noLengthAllocatesMoreThanTheMessageLimit() {
         byte[] tooLong = NAMES.clone();
         // The length of the first name.
         tooLong[5] = 0x7f;
@@ -45,7 +45,7 @@ class WireTest {
     }
 
     @Test
-    void aClassIsFoundInItsJarOrFolder() {
+    void aClassIsFoundInItsJarOrDirectory() {
         assertThat(EngineJvm.place("jar:file:/a%20b/c.jar!/x/Y.class", "x/Y.class"))
                 .isEqualTo(Path.of("/a b/c.jar"));
         assertThat(EngineJvm.place("file:/classes/x/Y.class", "x/Y.class"))
@@ -53,7 +53,7 @@ class WireTest {
     }
 
     @Test
-    void aJavaWithoutItsProgramIsNamed() {
+    void aMissingJavaExecutableIsNamed() {
         assertThatThrownBy(() -> EngineJvm.java(Path.of("/no/jre")))
                 .hasMessage("/no/jre/bin/java is missing");
     }

@@ -13,9 +13,9 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads a file of definitions that was exported, and perhaps edited by hand. Whatever is wrong is
- * refused with its line, because nothing may be changed by a file that says something else than its
- * author thinks.
+ * Reads a file of topic definitions that was exported and possibly edited by hand. Every error is
+ * rejected with its line number, so that an import never does something that the file's author did
+ * not intend.
  */
 public final class DefinitionReader {
 
@@ -33,8 +33,7 @@ public final class DefinitionReader {
     }
 
     /**
-     * The topics of {@code {"topics":[…]}}, or the only one of a file that has no list.
-     *
+     * Returns the topics of {@code {"topics":[…]}}, or the single topic of a file without a list.
      * @throws IllegalArgumentException with the line and the cause
      */
     public static List<TopicDefinition> read(byte[] utf8) {
@@ -82,7 +81,7 @@ public final class DefinitionReader {
         return topics;
     }
 
-    /** From its first member on. */
+    /** Reads a topic, starting at its first field. */
     private TopicDefinition topic(int line) {
         String name = null;
         Integer partitions = null;
@@ -150,10 +149,10 @@ public final class DefinitionReader {
             requireOnce(lines, setting);
             json.nextToken();
             switch (json.currentToken()) {
-                // As it is written, so that a number of 64 bits stays what it is.
+                // Keeps the literal text, so that a 64-bit number loses no precision.
                 case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
                         settings.put(setting, json.getString());
-                // As if it were left out: the cluster's value holds.
+                // Same as omitting the setting: the cluster's value applies.
                 case VALUE_NULL -> {}
                 default ->
                         throw refused(

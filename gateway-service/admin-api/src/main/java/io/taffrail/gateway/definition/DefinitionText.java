@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes definitions as people and jq write JSON, a member in a line, so that two exports can be
+ * Writes definitions as indented JSON with one field per line, like jq, so that two exports can be
  * compared line by line. {@code taffrail topic export} writes the same text.
  */
 public final class DefinitionText {
@@ -19,7 +19,7 @@ public final class DefinitionText {
         this.out = new JsonBytes(TOPIC_BYTES * (topics + 1));
     }
 
-    /** A file with many topics. */
+    /** A file with a list of topics. */
     public static byte[] ofAll(List<TopicDefinition> topics) {
         var text = new DefinitionText(topics.size());
         text.out.ascii("{\n  \"topics\": [");
@@ -32,7 +32,7 @@ public final class DefinitionText {
         return text.out.ascii(topics.isEmpty() ? "]\n}\n" : "\n  ]\n}\n").toByteArray();
     }
 
-    /** A file with one. */
+    /** A file with a single topic. */
     public static byte[] of(TopicDefinition topic) {
         var text = new DefinitionText(1);
         text.write(topic, "");

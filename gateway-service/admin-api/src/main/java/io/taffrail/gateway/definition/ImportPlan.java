@@ -22,12 +22,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has to change so that the cluster has the topics of a file. Topics that the file does not
- * name stay as they are.
- *
- * @param unchangedCount topics that are as the file says
- * @param objections why the file cannot be imported, each with its line; nothing may be changed
- *     unless this is empty
+ * The changes that make the cluster match the topics of a file. Topics that are not in the file are
+ * left unchanged.
+ * @param unchangedCount the number of topics that already match the file
+ * @param objections the errors that prevent the import, each with its line; nothing may be changed
+ * unless this is empty
  */
 public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<String> objections) {
 
@@ -40,7 +39,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
     }
 
     /**
-     * @param configs the settings that hold in the cluster of that image
+     * @param configs the effective settings of the image's cluster
      */
     public static ImportPlan of(
             List<TopicDefinition> wanted, MetadataImage image, EffectiveConfigs configs) {
@@ -50,7 +49,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
     }
 
     /**
-     * @param image the one that this plan was made from
+     * @param image the image that this plan was computed from
      */
     public Plan targets(MetadataImage image) {
         List<Map<String, @Nullable Object>> targets = new ArrayList<>();
@@ -75,7 +74,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
         private final List<TopicChange> changes = new ArrayList<>();
         private final List<String> objections = new ArrayList<>();
 
-        /** The topics of the file by the name that metrics have for them. */
+        /** The file's topics by their name in metrics, to detect collisions. */
         private final Map<String, TopicDefinition> seen = new HashMap<>();
 
         private int unchangedCount;
@@ -144,7 +143,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
             }
         }
 
-        /** What the topic has already is not judged again: a newer build may have set it. */
+        /** Unchanged settings are not validated, because a newer release may have set them. */
         private void checkSettings(TopicDefinition topic) {
             Map<String, String> own = image.configs(ConfigResource.topic(topic.name()));
             Map<String, String> changed = new TreeMap<>(settingsOf(topic));
@@ -154,7 +153,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
                     TopicConfigs.refusal(Map.of(name, value))
                             .ifPresent(refusal -> object(topic, name, refusal.message())));
             if (!changed.isEmpty() && objections.size() == before) {
-                // What only some of them together are refused for.
+                // Some settings are only invalid in combination.
                 TopicConfigs.refusal(settingsOf(topic))
                         .map(Rejected::message)
                         .ifPresent(message -> object(topic, "settings", message));
@@ -228,7 +227,7 @@ public record ImportPlan(List<TopicChange> changes, int unchangedCount, List<Str
         return topic.settings() == null ? Map.of() : topic.settings();
     }
 
-    /** The values as the controllers store them. */
+    /** Converts the values to the form in which the controllers store them. */
     private static TopicDefinition canonical(TopicDefinition topic) {
         if (topic.settings() == null) {
             return topic;

@@ -5,15 +5,14 @@ import io.taffrail.kernel.config.TopicConfigs;
 import java.util.Map;
 
 /**
- * How much of a topic is kept.
- *
- * @param ms the age up to which records stay; the largest number for ever
- * @param bytes the size up to which a partition may grow; the largest number for any
- * @param isCompacted whether only the last record of each key is kept for so long
+ * A topic's effective retention.
+ * @param ms the maximum age of records; {@code Long.MAX_VALUE} for no limit
+ * @param bytes the maximum size of a partition; {@code Long.MAX_VALUE} for no limit
+ * @param isCompacted whether only the last record of each key is retained
  */
 record Retained(long ms, long bytes, boolean isCompacted) {
 
-    /** Of a topic that has, or would have, these settings of its own. */
+    /** The retention of a topic with the given overrides. */
     static Retained of(EffectiveConfigs configs, Map<String, String> own) {
         String policy = value(configs, own, TopicConfigs.CLEANUP_POLICY);
         boolean isCompacted = policy.contains("compact");
@@ -33,7 +32,7 @@ record Retained(long ms, long bytes, boolean isCompacted) {
         return configs.topicValue(own, TopicConfigs.key(name)).value();
     }
 
-    /** Minus one is no bound. */
+    /** -1 means no limit. */
     private static long bound(String value) {
         long number = Long.parseLong(value.strip());
         return number < 0 ? Long.MAX_VALUE : number;

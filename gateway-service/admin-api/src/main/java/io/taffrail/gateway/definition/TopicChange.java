@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an import does to one topic.
- *
+ * The change that an import makes to one topic.
  * @param isNew whether the topic is created
- * @param differences what changes, the partitions first; never empty for a topic that exists
+ * @param differences the changed values, starting with the partition count; never empty for an
+ * existing topic
  * @param mayDeleteRecords whether retention or compaction keeps less than before
  */
 public record TopicChange(
@@ -21,10 +21,9 @@ public record TopicChange(
     }
 
     /**
-     * A number or a setting that changes.
-     *
-     * @param before null for the cluster's value, and for a new topic
-     * @param after null for the cluster's value
+     * A count or setting that changes.
+     * @param before null for the cluster default, and for a new topic
+     * @param after null for the cluster default
      */
     public record Difference(String name, @Nullable String before, @Nullable String after) {}
 }

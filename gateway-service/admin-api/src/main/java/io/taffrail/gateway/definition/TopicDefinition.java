@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A topic without its records.
- *
- * @param partitions null leaves them as they are, and gives a new topic the cluster's default
- * @param replicas of each partition; null as with partitions
- * @param settings all that the topic has of its own; null leaves them as they are
- * @param lines where it stands in its file
+ * @param partitions the partition count; null keeps the current count, or uses the cluster default
+ * for a new topic
+ * @param replicas the replication factor; null as for partitions
+ * @param settings all of the topic's overrides; null keeps the current ones
+ * @param lines its location in the file
  */
 public record TopicDefinition(
         String name,
@@ -24,10 +24,9 @@ public record TopicDefinition(
         Lines lines) {
 
     /**
-     * The lines of a definition in its file, so that a refusal can name one.
-     *
-     * @param first where it begins; 0 when it comes from no file
-     * @param members those of its members and settings
+     * The line numbers of a definition in its file, for error messages.
+     * @param first its first line; 0 if it does not come from a file
+     * @param members the lines of its fields and settings
      */
     public record Lines(int first, Map<String, Integer> members) {
 
@@ -46,7 +45,7 @@ public record TopicDefinition(
         settings = settings == null ? null : Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
-    /** The topic as it is now. */
+    /** The current definition of the topic. */
     public static TopicDefinition of(TopicImage topic, MetadataImage image) {
         return new TopicDefinition(
                 topic.name(),
@@ -56,7 +55,7 @@ public record TopicDefinition(
                 Lines.NONE);
     }
 
-    /** Of each partition, also while some of them move. */
+    /** The replication factor. During a reassignment, that of the target. */
     static int replicas(TopicImage topic) {
         return topic.partitions().getFirst().targetReplicas().size();
     }

@@ -1,7 +1,4 @@
-/**
- * Topics as a file describes them: reads and writes such files, and decides what an import changes.
- * Pure.
- */
+/** Topic definition files: reads and writes them, and computes the changes of an import. Pure. */
 @NullMarked
 package io.taffrail.gateway.definition;
 

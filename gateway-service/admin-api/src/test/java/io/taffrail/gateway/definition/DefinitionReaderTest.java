@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files as editors and people leave them. */
+/** Files as editors and users save them. */
 class DefinitionReaderTest {
 
     @Test
-    void whatWasWrittenIsRead() {
+    void definitionsRoundTrip() {
         var orders =
                 new TopicDefinition(
                         "orders",
@@ -62,7 +62,7 @@ class DefinitionReaderTest {
     }
 
     @Test
-    void valuesMayBeWrittenWithoutQuotesAndMembersLeftOut() {
+    void valuesMayBeUnquotedAndFieldsOmitted() {
         TopicDefinition topic =
                 read("{\"name\":\"a\",\"replicas\":null,\"settings\":{\"flush.ms\":9223372036854775807,"
                                 + "\"preallocate\":false,\"min.cleanable.dirty.ratio\":0.50,\"retention.ms\":null}}")
@@ -99,7 +99,7 @@ class DefinitionReaderTest {
                 "[]|line 1: The file must contain an object",
                 "``|The file is not JSON at line 1, column 1: "
             })
-    void whatCannotBeMeantIsRefusedWithItsLine(String file, String message) {
+    void invalidInputIsRejectedWithItsLine(String file, String message) {
         for (String lineEnd : List.of("\n", "\r\n")) {
             assertThatThrownBy(() -> read(file.replace("~", lineEnd)))
                     .isInstanceOf(IllegalArgumentException.class)

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What an import would change. Replay a random cluster with {@code -Dseed=}. */
+/** The changes that an import would make. Replay a random cluster with {@code -Dseed=}. */
 class ImportPlanTest {
 
     private static final List<String> NAMES = List.of("orders", "bills", "logs", "audit");
@@ -44,7 +44,7 @@ class ImportPlanTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void anExportIsNoChangeWhereItComesFromAndAllElsewhere(long seed) {
+    void anExportChangesNothingInItsClusterAndRecreatesAllTopicsInAnEmptyOne(long seed) {
         MetadataImage image = cluster(new Random(seed));
         List<TopicDefinition> file = exported(image);
 
@@ -61,13 +61,13 @@ class ImportPlanTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void afterAnImportTheClusterHasWhatTheFileSaysAndAllElseAsBefore(long seed) {
+    void afterAnImportTheClusterMatchesTheFileAndIsOtherwiseUnchanged(long seed) {
         var random = new Random(seed);
         MetadataImage before = cluster(random);
         List<TopicDefinition> file = exported(cluster(random));
         ImportPlan plan = plan(file, before);
         if (!plan.objections().isEmpty()) {
-            // Only what an import never does is objected to.
+            // Only changes that an import never makes are rejected.
             assertThat(plan.objections())
                     .allMatch(objection ->
                             objection.contains("Partitions can only be added")
@@ -90,7 +90,7 @@ class ImportPlanTest {
     }
 
     @Test
-    void eachDifferenceIsToldWithBeforeAndAfter() {
+    void eachDifferenceIsReportedWithItsOldAndNewValue() {
         MetadataImage image = with("orders", 2, Map.of("retention.ms", "1", "flush.ms", "5"));
         String file =
                 """
@@ -109,14 +109,14 @@ class ImportPlanTest {
     }
 
     @Test
-    void whatIsLeftOutStaysAsItIs() {
+    void omittedValuesAreUnchanged() {
         MetadataImage image = with("orders", 2, Map.of("retention.ms", "1"));
         assertThat(plan(read("{\"name\":\"orders\"}"), image).changes()).isEmpty();
         assertThat(plan(read("{\"name\":\"orders\",\"settings\":{}}"), image).changes()).hasSize(1);
     }
 
     @Test
-    void aValueThatIsOnlyWrittenOtherwiseIsNoChange() {
+    void anEquivalentSpellingOfAValueIsNoChange() {
         MetadataImage image = with("orders", 1, Map.of("preallocate", "false"));
         String file = "{\"name\":\"orders\",\"settings\":{\"preallocate\":\"FALSE\"}}";
         assertThat(plan(read(file), image).changes()).isEmpty();
@@ -139,7 +139,7 @@ class ImportPlanTest {
                 "cleanup.policy=|cleanup.policy=delete|true",
                 "cleanup.policy=delete|cleanup.policy=|false",
             })
-    void retentionThatKeepsLessIsPointedOut(String before, String after, boolean isLess) {
+    void reducedRetentionIsFlagged(String before, String after, boolean isLess) {
         MetadataImage image = with("orders", 1, setting(before));
         var file = new TopicDefinition("orders", 1, 1, setting(after), TopicDefinition.Lines.NONE);
         assertThat(plan(List.of(file), image).changes())
@@ -167,7 +167,7 @@ class ImportPlanTest {
                 "{\"topics\":[{\"name\":\"a\"},~{\"name\":\"a\"}]}|line 2: Topic a is already defined on line 1",
                 "{\"topics\":[{\"name\":\"a.b\"},~{\"name\":\"a_b\"}]}|line 2: Topic a_b collides with the topic on line 1",
             })
-    void whatCannotBeDoneIsNamedWithItsLine(String file, String objection) {
+    void anImpossibleChangeIsReportedWithItsLine(String file, String objection) {
         ImportPlan plan = plan(read(file.replace("~", "\n")), with("orders", 2, Map.of()));
         assertThat(plan.objections())
                 .singleElement()
@@ -175,7 +175,7 @@ class ImportPlanTest {
     }
 
     @Test
-    void aSettingThatOnlyANewerBuildKnowsMayStay() {
+    void aSettingThatOnlyANewerVersionKnowsMayStay() {
         MetadataImage image = with("orders", 1, Map.of("setting.of.tomorrow", "1"));
         assertThat(plan(exported(image), image).objections()).isEmpty();
     }
@@ -241,7 +241,7 @@ class ImportPlanTest {
                 .toList();
     }
 
-    /** As the controllers would carry it out. */
+    /** Applies the plan as the controllers would. */
     private static MetadataImage apply(ImportPlan plan, MetadataImage image) {
         MetadataImage after = image;
         for (TopicChange change : plan.changes()) {

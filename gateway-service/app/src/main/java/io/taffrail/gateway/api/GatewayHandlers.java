@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The handlers of a gateway's own listener: the requests that every node answers, and those of its
+ * The handlers of a gateway's own Kafka listener: the APIs that every node serves, and those of its
  * coordinators. Brokers serve the records.
  */
 final class GatewayHandlers {
@@ -35,9 +35,9 @@ final class GatewayHandlers {
     private GatewayHandlers() {}
 
     /**
-     * @param coordinators go before the others
-     * @param configs the settings that hold on this node
-     * @param access the rules that hold on this node
+     * @param coordinators handlers that take precedence over the others
+     * @param configs this node's effective settings
+     * @param access this node's access rules
      */
     static List<ApiHandler> all(
             int nodeId,

@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gateway's listener for Kafka clients. It opens when the gateway knows its cluster, since
- * clients would believe an answer without nodes. A gateway in the process of a broker shares the
+ * The gateway's listener for Kafka clients. It opens only once the gateway knows its cluster,
+ * because clients would trust a response without nodes. A gateway in a broker's process shares the
  * broker's listener. A gateway without a listener coordinates no groups.
  */
 public final class GatewayListener implements AutoCloseable {
@@ -47,12 +47,12 @@ public final class GatewayListener implements AutoCloseable {
     private volatile List<Endpoint> endpoints = List.of();
 
     /**
-     * @param coordinators the handlers of the gateway's coordinators, which refuse requests while
-     *     they are loading
-     * @param shared the listener of another role of this process, or null
-     * @param access the rules that hold on this node
-     * @param observer observes the requests of a listener of its own
-     * @param security what that listener asks of its clients
+     * @param coordinators the handlers of the gateway's coordinators, which reject requests while
+     * they are loading
+     * @param shared the listener of another role in this process, or null
+     * @param access this node's access rules
+     * @param observer observes the requests if the gateway has its own listener
+     * @param security the security that its own listener requires of clients
      */
     public GatewayListener(
             GatewayListenerConfig config,
@@ -75,9 +75,9 @@ public final class GatewayListener implements AutoCloseable {
     }
 
     /**
-     * Opens once the link knows the cluster, which is before the gateway registers.
-     *
-     * @return completes with the endpoints to register; fails when the port is taken
+     * Opens the listener once the link has discovered the cluster, which is before the gateway
+     * registers.
+     * @return completes when the endpoints to register are known; fails if the port is in use
      */
     public CompletableFuture<Void> open(ControllerLink link) {
         if (shared != null) {
@@ -132,7 +132,7 @@ public final class GatewayListener implements AutoCloseable {
         }
     }
 
-    /** The endpoints to register; empty before the listener is open, and without one. */
+    /** The endpoints to register. Empty before the listener is open, or if there is none. */
     public List<Endpoint> endpoints() {
         return endpoints;
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where the gateway's own Kafka listener is.
- *
+ * The addresses of the gateway's own Kafka listener.
  * @param host the address to listen on
- * @param port the port to listen on; 0 takes a free one, {@link #NONE} opens none
- * @param advertisedHost where clients find it
- * @param advertisedPort where clients find it; 0 for the port that it listens on
- * @param furtherListeners for clients that know the gateway by another name
- * @param brokerProperties settings in Kafka's names that hold where the cluster has none
+ * @param port the port to listen on; 0 for a free port, {@link #NONE} for no listener
+ * @param advertisedHost the host that clients connect to
+ * @param advertisedPort the port that clients connect to; 0 for the bound port
+ * @param furtherListeners additional listeners, for clients that reach the gateway by another name
+ * @param brokerProperties settings with Kafka's names, which apply unless the cluster overrides
+ * them
  */
 public record GatewayListenerConfig(
         int nodeId,

@@ -1,7 +1,7 @@
 /**
- * The gateway's listener for Kafka clients: its own, or its part of the one that it shares with a
- * broker in the same process. Clients find a gateway in the list of nodes, and may ask it for
- * metadata like any node.
+ * The gateway's listener for Kafka clients: either its own, or its handlers on the listener of a
+ * broker in the same process. Clients see a gateway in the node list, and may request metadata from
+ * it like from any node.
  */
 @NullMarked
 package io.taffrail.gateway.api;

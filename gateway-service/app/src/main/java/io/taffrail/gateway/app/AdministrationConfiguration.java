@@ -61,8 +61,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 
 /**
- * The controllers of the administration API. Spring makes the imported classes from their
- * constructors.
+ * The controllers of the admin API. Spring instantiates the imported classes by constructor
+ * injection.
  */
 @Configuration(proxyBeanMethods = false)
 @Import({
@@ -154,7 +154,7 @@ class AdministrationConfiguration {
         return new MappedInterceptor(new String[] {"/v3/clusters/**"}, new LocalAlias(cluster));
     }
 
-    /** Before the readers that Spring has for any type. */
+    /** Takes precedence over Spring's generic message converters. */
     @Bean
     WebMvcConfigurer requestsOfAdministration(BodyReader bodies) {
         return new WebMvcConfigurer() {

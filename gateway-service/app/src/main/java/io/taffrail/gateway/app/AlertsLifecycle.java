@@ -19,7 +19,7 @@ final class AlertsLifecycle implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertsLifecycle.class);
 
-    /** After the gateway's link, so that it stops before that. */
+    /** Starts after the gateway's link, and so stops before it. */
     private static final int PHASE = 310;
 
     private static final int CHECKS_PER_DELAY = 6;

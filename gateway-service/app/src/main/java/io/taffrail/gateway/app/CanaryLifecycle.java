@@ -26,7 +26,7 @@ final class CanaryLifecycle implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(CanaryLifecycle.class);
 
-    /** After the gateway's link, so that it stops before that. */
+    /** Starts after the gateway's link, and so stops before it. */
     private static final int PHASE = 310;
 
     private static final int MAILBOX_LIMIT = 100;
@@ -70,7 +70,7 @@ final class CanaryLifecycle implements SmartLifecycle {
     }
 
     private static void fly(Loop timers, Canary canary) {
-        // First, so that the next round runs even if this one fails.
+        // Scheduled first, so that the next round runs even if this one fails.
         timers.schedule(PERIOD_MS, () -> fly(timers, canary));
         canary.tick();
     }

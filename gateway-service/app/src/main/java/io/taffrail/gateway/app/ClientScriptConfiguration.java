@@ -15,7 +15,7 @@ import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.resource.EncodedResourceResolver;
 
-/** Serves the TypeScript client, which the build puts among the dashboard's files. */
+/** Serves the TypeScript client, which the build packages with the dashboard's files. */
 @Configuration(proxyBeanMethods = false)
 class ClientScriptConfiguration implements WebMvcConfigurer {
     private static final String PATH = "/client.js";
@@ -25,7 +25,7 @@ class ClientScriptConfiguration implements WebMvcConfigurer {
         registry.addResourceHandler(PATH)
                 .addResourceLocations("classpath:/META-INF/resources/ui/")
                 .setCacheControl(CacheControl.noCache())
-                // The times in a jar do not identify a release.
+                // File timestamps in a jar do not identify a release.
                 .setUseLastModified(false)
                 .setEtagGenerator(ClientScriptConfiguration::digest)
                 .resourceChain(false)

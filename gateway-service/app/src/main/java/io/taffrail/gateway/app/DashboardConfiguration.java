@@ -38,13 +38,13 @@ public class DashboardConfiguration implements WebMvcConfigurer {
     /** The dashboard's API; an unknown path below it gets 404 and not the page. */
     private static final String API = "v1/";
 
-    /** The build puts the hash of the content into these names, so they never change. */
+    /** These file names contain a content hash, so their content never changes. */
     private static final CacheControl FOR_EVER =
             CacheControl.maxAge(Duration.ofDays(365)).cachePublic().immutable();
 
     /**
-     * All resources come from this node, without inline scripts, and the page cannot be put into a
-     * frame. Styles may be inline, since dialogs lock the page's scrolling with one.
+     * Allows only resources from this node, and forbids inline scripts and framing. Inline styles
+     * are allowed, because dialogs use one to lock scrolling.
      */
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
@@ -64,7 +64,7 @@ public class DashboardConfiguration implements WebMvcConfigurer {
                 .addResourceLocations(FILES + "assets/")
                 .setCacheControl(FOR_EVER)
                 .resourceChain(false)
-                // The build has packed them, next to the files themselves.
+                // Serves the precompressed variants that the build puts next to the files.
                 .addResolver(new EncodedResourceResolver());
         registry.addResourceHandler("/ui/", "/ui/**")
                 .addResourceLocations(FILES)
@@ -91,7 +91,7 @@ public class DashboardConfiguration implements WebMvcConfigurer {
         return registration;
     }
 
-    /** The file, if it exists; otherwise the page, which reads the address itself. */
+    /** Resolves to the file if it exists, and otherwise to the page, which routes on the client. */
     private static final class PageForAnyAddress extends PathResourceResolver {
 
         @Override
@@ -106,8 +106,8 @@ public class DashboardConfiguration implements WebMvcConfigurer {
     }
 
     /**
-     * The page names its scripts from {@code /ui/} on, which a proxy may serve below another path.
-     * A path relative to the requested address works in both cases.
+     * Rewrites the page's {@code /ui/} links as relative paths, so that they also work when a proxy
+     * serves the dashboard below another path.
      */
     static final class PageBelowAnyPath implements ResourceTransformer {
 
@@ -123,14 +123,14 @@ public class DashboardConfiguration implements WebMvcConfigurer {
             return new TransformedResource(resource, relative.getBytes(StandardCharsets.UTF_8));
         }
 
-        /** From an address below {@code /ui/} to there. */
+        /** The relative path from the given path up to {@code /ui/}. */
         static String wayUp(String path) {
             long folders = path.substring(ROOT.length()).chars().filter(c -> c == '/').count();
             return folders == 0 ? "./" : "../".repeat((int) folders);
         }
     }
 
-    /** Adds the content security policy of the page to all answers below {@code /ui/}. */
+    /** Adds the page's content security policy to all responses below {@code /ui/}. */
     static final class GuardedPage extends OncePerRequestFilter {
 
         @Override

@@ -73,7 +73,7 @@ class DashboardViewsConfiguration {
 
     private static final int DRILL_STEADY_MS = 1_000;
 
-    /** A second more than brokers are told to take for a record of the canary and its way back. */
+    /** One second more than the broker timeouts for writing a canary record and reading it back. */
     private static final int DRILL_GIVE_UP_MS = 7_000;
 
     private static final int SCANS_SMALL_BYTES = 256 * 1024;

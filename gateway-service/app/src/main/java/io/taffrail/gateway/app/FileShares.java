@@ -4,20 +4,19 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * How many connections a gateway takes, as shares of the files that its process may open. The rest
- * is for logs, which may be in the same process.
- *
- * @param filesMax files and connections that may be open at a time
+ * The gateway's connection limits, as fractions of the process's file descriptor limit. The
+ * remainder is for logs, which may be in the same process.
+ * @param filesMax the maximum number of open files and connections
  */
 public record FileShares(long filesMax) {
 
     /**
-     * Connections that are not WebSockets. They are refused with a reason, so the connection must
-     * be accepted first.
+     * The allowance for connections that are not WebSockets. A connection must be accepted before
+     * it can be rejected with a reason.
      */
     private static final int OTHERS_MAX = 20_000;
 
-    /** Of this process. */
+    /** The limits for this process. */
     public static FileShares ofProcess() {
         return new FileShares(
                 ManagementFactory.getOperatingSystemMXBean()
@@ -26,17 +25,20 @@ public record FileShares(long filesMax) {
                         : Integer.MAX_VALUE);
     }
 
-    /** How many WebSockets may be open. */
+    /** The maximum number of open WebSockets. */
     public int sockets() {
         return part(9);
     }
 
-    /** How many streams of server-sent events and NDJSON may be open. */
+    /** The maximum number of open server-sent event and NDJSON streams. */
     public int streams() {
         return part(3);
     }
 
-    /** How many connections may be open. Further ones wait to be accepted, without an answer. */
+    /**
+     * The maximum number of open connections. Additional ones wait in the accept queue without a
+     * response.
+     */
     public int connections(int socketsMax) {
         return (int) Math.min(part(13), (long) OTHERS_MAX + socketsMax);
     }

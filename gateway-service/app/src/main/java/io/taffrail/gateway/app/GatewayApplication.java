@@ -8,7 +8,7 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
-/** A gateway in a process of its own. */
+/** Runs a gateway in its own process. */
 @SpringBootConfiguration
 @EnableAutoConfiguration
 @Import(GatewayConfiguration.class)

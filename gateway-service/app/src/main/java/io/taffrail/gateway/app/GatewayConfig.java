@@ -13,18 +13,18 @@ import java.util.Map;
 
 /**
  * The configuration of a gateway.
- *
- * @param nodeId from 1000
- * @param brokerProperties settings in Kafka's names that hold where the cluster has none
- * @param bodyBytesMax the largest HTTP body
- * @param requestBytesMax what HTTP requests and their answers may hold in all
+ * @param nodeId 1000 or higher
+ * @param brokerProperties settings with Kafka's names, which apply unless the cluster overrides
+ * them
+ * @param bodyBytesMax the size limit of an HTTP body
+ * @param requestBytesMax the total memory for HTTP requests and their responses
  * @param topicCreationTimeoutMs how long a new topic may take to get its leaders
- * @param streams how many answers may stay open, as server-sent events or NDJSON
- * @param tableSpace for the indexes of compacted topics
- * @param keySpace for the index of idempotency keys
- * @param spoolSpace for the output that clients of sockets and streams have not read yet
- * @param pulls bounds on REST consumers
- * @param lags bounds on what is measured of groups
+ * @param streams the limit on open server-sent event and NDJSON responses
+ * @param tableSpace the space for the indexes of compacted topics
+ * @param keySpace the space for the index of idempotency keys
+ * @param spoolSpace the space for the output that clients of sockets and streams have not read yet
+ * @param pulls limits on REST consumers
+ * @param lags limits on measuring consumer group lag
  * @param listensOn the addresses of its own listeners
  */
 public record GatewayConfig(

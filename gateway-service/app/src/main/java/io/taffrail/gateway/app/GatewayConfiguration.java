@@ -48,7 +48,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-/** A gateway as beans; a process that embeds a gateway imports this class. */
+/** The beans of a gateway. A process that embeds a gateway imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GatewayProperties.class)
 @Import({GatewayWebConfiguration.class, SecurityConfiguration.class, AlertsLifecycle.class})
@@ -58,7 +58,7 @@ public class GatewayConfiguration {
     private static final int MAILBOX_LIMIT = 100_000;
     private static final String SERVICE = "gateway";
 
-    /** What users may do, by the settings of this gateway and by the metadata. */
+    /** The access rules, from this gateway's settings and the metadata. */
     @Bean
     NodeAccess nodeAccess(GatewayProperties properties) {
         return new NodeAccess(properties.brokerProperties());
@@ -80,7 +80,7 @@ public class GatewayConfiguration {
         return cluster;
     }
 
-    /** How it connects to other nodes, and what its own listener asks of clients. */
+    /** The security of the gateway's connections to other nodes, and of its own listener. */
     @Bean
     NodeSecurity gatewaySecurity(
             GatewayProperties properties, NodeTrust trust, ObjectProvider<LinkedCluster> cluster) {
@@ -159,7 +159,9 @@ public class GatewayConfiguration {
         return new GatewayTime(clock, timers, new Random(new SecureRandom().nextLong()));
     }
 
-    /** The listener for Kafka clients; a broker in this process has one already. */
+    /**
+     * The listener for Kafka clients. It is shared with the broker if there is one in this process.
+     */
     @Bean(destroyMethod = "")
     GatewayListener kafkaDoor(
             GatewayProperties properties,
@@ -195,7 +197,7 @@ public class GatewayConfiguration {
                 gatewaySecurity);
     }
 
-    /** The consumer groups that the controller gives to this gateway. */
+    /** Coordinates the consumer groups that the controller assigns to this gateway. */
     @Bean(destroyMethod = "")
     GroupCoordinator groupCoordinator(GatewayProperties properties, LinkedCluster cluster) {
         var coordinator =
@@ -207,7 +209,7 @@ public class GatewayConfiguration {
         return coordinator;
     }
 
-    /** The transactional ids that the controller gives to this gateway. */
+    /** Coordinates the transactional ids that the controller assigns to this gateway. */
     @Bean(destroyMethod = "")
     TransactionCoordinator transactionCoordinator(
             GatewayProperties properties, LinkedCluster cluster) {
@@ -259,7 +261,7 @@ public class GatewayConfiguration {
                 environment);
     }
 
-    /** The readiness group of the process refers to it by this name. */
+    /** The process's readiness group refers to this bean by name. */
     @Bean
     GatewayHealth gatewayHealthIndicator(GatewayLifecycle lifecycle, ClusterMetadata cluster) {
         return new GatewayHealth(lifecycle, cluster);
@@ -292,15 +294,16 @@ public class GatewayConfiguration {
     }
 
     /**
-     * Shards recover from their own failures. After others, such as a full heap, any shard may be
-     * inconsistent, so the process ends and another gateway takes over its shards.
+     * Coordinator partitions recover from their own failures. After any other failure, such as a
+     * full heap, they may be inconsistent, so the process exits and another gateway takes them
+     * over.
      */
     private static void halt(Throwable failure) {
         LOG.error("unexpected error in the coordinators; shutting down this gateway", failure);
         OwnProcess.endBroken();
     }
 
-    /** The gateway keeps no other state that a failed task could have broken, so it serves on. */
+    /** A failed task cannot have corrupted other gateway state, so the gateway keeps running. */
     private static void log(Throwable failure) {
         LOG.error("a gateway task failed", failure);
     }

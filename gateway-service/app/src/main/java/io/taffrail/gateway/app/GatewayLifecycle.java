@@ -105,7 +105,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
     private List<Endpoint> endpoints() {
         String advertised = properties.advertisedHost();
         String bound = environment.getProperty("server.address", "127.0.0.1");
-        // The port of a server that takes any free one is known only after it has started.
+        // An ephemeral port is known only after the web server has started.
         int port =
                 environment.getProperty(
                         "local.server.port",
@@ -121,7 +121,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
         LOG.error("a task of the controller connection failed", failure);
     }
 
-    /** Whether the gateway is registered and knows the cluster. */
+    /** Whether the gateway is registered and has the cluster metadata. */
     boolean isReady() {
         return ready().isDone();
     }
@@ -130,7 +130,7 @@ public final class GatewayLifecycle implements SmartLifecycle {
         return cluster.isIsolated();
     }
 
-    /** Completes when the gateway is registered and knows the cluster. */
+    /** Completes when the gateway is registered and has the cluster metadata. */
     public CompletableFuture<Void> ready() {
         ControllerLink known = link;
         return known == null ? new CompletableFuture<>() : known.ready();
@@ -140,8 +140,8 @@ public final class GatewayLifecycle implements SmartLifecycle {
     public void stop() {
         ControllerLink known = link;
         if (known != null) {
-            // First the controller assigns the shards to other gateways, and clients are sent
-            // there.
+            // Leave first, so that the controller reassigns the coordinator partitions and clients
+            // move to other gateways.
             known.leave().completeOnTimeout(null, LEAVE_MS, TimeUnit.MILLISECONDS).join();
             link = null;
         }

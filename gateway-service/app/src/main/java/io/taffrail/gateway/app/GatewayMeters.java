@@ -16,7 +16,7 @@ import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.metrics.MemoryMeters;
 import java.util.Locale;
 
-/** Metrics of a gateway: how many of each kind are open, the maximum, and how many were refused. */
+/** Gateway metrics: current usage, limits and rejections for each kind of resource. */
 final class GatewayMeters {
 
     GatewayMeters(

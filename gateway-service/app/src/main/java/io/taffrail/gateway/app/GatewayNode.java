@@ -13,7 +13,7 @@ import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.List;
 
-/** Runs the periodic tasks of a gateway once a second, and ends its streams in order. */
+/** Runs the gateway's periodic tasks once a second, and shuts its streams down gracefully. */
 public final class GatewayNode implements AutoCloseable {
 
     private static final int TICK_MS = 1000;
@@ -70,8 +70,8 @@ public final class GatewayNode implements AutoCloseable {
     }
 
     /**
-     * Closes sockets with a reason, and has every stream commit and leave its group. Returns when
-     * that is done, or after some seconds.
+     * Closes WebSockets with a reason, and makes every stream commit and leave its group. Blocks
+     * until that is done, for at most a few seconds.
      */
     public void endStreams() {
         streams.announceEnd();
@@ -81,7 +81,7 @@ public final class GatewayNode implements AutoCloseable {
         tables.close();
     }
 
-    /** Ends the streams, if that was not done before, and stops. */
+    /** Closes any remaining streams and stops the timers. */
     @Override
     public void close() {
         isClosed = true;

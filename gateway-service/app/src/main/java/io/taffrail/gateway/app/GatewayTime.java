@@ -6,8 +6,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The clock, timers and random source of a gateway, which tests can replace.
- *
- * @param timers one loop for retries, heartbeats of members and regular work; {@link GatewayNode}
- *     closes it
+ * @param timers one loop for retries, member heartbeats and periodic tasks; {@link GatewayNode}
+ * closes it
  */
 public record GatewayTime(Clock clock, Loop timers, RandomGenerator random) {}

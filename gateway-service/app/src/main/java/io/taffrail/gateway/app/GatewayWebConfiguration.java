@@ -46,7 +46,7 @@ import org.springframework.web.filter.ServerHttpObservationFilter;
 import org.springframework.web.filter.UrlHandlerFilter;
 
 /**
- * The gateway's servlets in the web server. Needs the ports to a cluster as beans, a {@link
+ * Configures the gateway's servlets. Requires beans for the cluster interfaces, a {@link
  * GatewayConfig} and a {@link GatewayTime}.
  */
 @Configuration(proxyBeanMethods = false)
@@ -81,13 +81,12 @@ public class GatewayWebConfiguration {
     private static final int KEEP_ALIVE_MS = 90_000;
 
     /**
-     * How many bytes of a body are still read and dropped after an early answer. A client that
-     * sends its whole body before it reads would otherwise see a reset connection in place of the
-     * answer.
+     * How many bytes of a body are read and discarded after an early response. A client that sends
+     * its whole body before reading would otherwise see a connection reset instead of the response.
      */
     private static final int DROPPED_BYTES_MAX = 1 << 30;
 
-    /** An NDJSON stream may be silent for long, for example with {@code tail -f}. */
+    /** An NDJSON upload can be idle for a long time, for example with {@code tail -f}. */
     private static final int UPLOAD_TIMEOUT_MS = 24 * 3_600_000;
 
     /** {@link GatewayLifecycle} closes it, before the services that it uses. */
@@ -126,7 +125,7 @@ public class GatewayWebConfiguration {
             factory.setProtocol(GatewayHttpProtocol.class.getName());
             factory.addEngineValves(new HeaderLimitValve());
             factory.addConnectorCustomizers(connector -> {
-                // The name of a group may have slashes, which stand in a path as %2F and %5C.
+                // Group names may contain slashes, which are encoded in a path as %2F and %5C.
                 connector.setEncodedSolidusHandling("passthrough");
                 connector.setEncodedReverseSolidusHandling("passthrough");
                 if (connector.getProtocolHandler() instanceof AbstractHttp11Protocol<?> http) {
@@ -138,14 +137,17 @@ public class GatewayWebConfiguration {
                     http.setKeepAliveTimeout(KEEP_ALIVE_MS);
                     http.setDisableUploadTimeout(false);
                     http.setConnectionUploadTimeout(UPLOAD_TIMEOUT_MS);
-                    // Filters in a query need no escapes for these characters.
+                    // Lets filters in a query string use these characters unescaped.
                     http.setRelaxedQueryChars("|{}[]\"<>^`\\");
                 }
             });
         };
     }
 
-    /** While a cluster is being secured, HTTP clients change to HTTPS in any order. */
+    /**
+     * Accepts plaintext while a cluster is being secured, so that clients can switch to HTTPS in
+     * any order.
+     */
     @Bean
     WebServerFactoryCustomizer<TomcatServletWebServerFactory> plaintextInTransition(
             Environment environment) {
@@ -168,7 +170,7 @@ public class GatewayWebConfiguration {
     }
 
     /**
-     * Spring's measurement of requests, except for those under {@code /topics}: they are measured
+     * Spring's request metrics. Requests under {@code /topics} are excluded: they are measured
      * separately, at a third of the cost.
      */
     @Bean
@@ -180,7 +182,7 @@ public class GatewayWebConfiguration {
         return registration;
     }
 
-    /** Before all other filters, for all paths. */
+    /** Runs before all other filters, for all paths. */
     @Bean
     FilterRegistrationBean<OriginFilter> pagesFromElsewhere(
             GatewayConfig config, GatewayProperties properties) {
@@ -195,8 +197,8 @@ public class GatewayWebConfiguration {
     }
 
     /**
-     * For pages and redirections of libraries that contain their own address; the gateway's own
-     * servlets need no filter.
+     * For library pages and redirects that contain their own URL. The gateway's own servlets do not
+     * need this filter.
      */
     @Bean
     FilterRegistrationBean<ForwardedHeaderFilter> proxiedDescriptions() {
@@ -208,7 +210,7 @@ public class GatewayWebConfiguration {
         return registration;
     }
 
-    /** After authentication, for all paths. */
+    /** Runs after authentication, for all paths. */
     @Bean
     FilterRegistrationBean<RouteFilter> routeFilter(
             ClusterMetadata metadata, ClusterForUsers ports) {
@@ -229,7 +231,7 @@ public class GatewayWebConfiguration {
         return HealthDetails::guard;
     }
 
-    /** Paths are the same with a slash at their end, as under {@code /topics}. */
+    /** Ignores a trailing slash, as the routes under {@code /topics} do. */
     @Bean
     FilterRegistrationBean<UrlHandlerFilter> slashesAtTheEnd() {
         var filter =

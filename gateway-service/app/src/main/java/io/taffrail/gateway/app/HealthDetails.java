@@ -13,10 +13,7 @@ import org.springframework.boot.health.actuate.endpoint.HttpCodeStatusMapper;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/**
- * Health checks are open to everybody, but their details only to those who may describe the
- * cluster.
- */
+/** Health checks are public, but their details require the Describe permission on the cluster. */
 record HealthDetails(HealthEndpointGroup group) implements HealthEndpointGroup {
 
     static HealthEndpointGroups guard(HealthEndpointGroups groups) {

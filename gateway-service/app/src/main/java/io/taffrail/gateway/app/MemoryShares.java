@@ -1,75 +1,81 @@
 package io.taffrail.gateway.app;
 
 /**
- * How much memory clients may take in a gateway, as shares of the heap. The shares leave enough
- * memory for the rest of the process, also when all of them are used up.
- *
- * @param heapBytes the most that the heap may grow to
+ * The gateway's memory limits for clients, as fractions of the heap. They leave enough memory for
+ * the rest of the process even when all of them are reached.
+ * @param heapBytes the maximum heap size
  */
 public record MemoryShares(long heapBytes) {
 
-    /** An idle WebSocket or event stream takes half of it. */
+    /** An idle WebSocket or event stream uses half of this. */
     private static final int CONNECTION_BYTES = 8 * 1024;
 
-    /** A member of a small group that reads one topic, and what its coordinator knows of it. */
+    /**
+     * Covers a member of a small group that reads one topic, including its state in the
+     * coordinator.
+     */
     private static final int CONSUMER_BYTES = 8 * 1024;
 
-    /** How many WebSockets may be open. */
+    /** The maximum number of open WebSockets. */
     public int sockets() {
         return count(heapBytes / 3 / CONNECTION_BYTES);
     }
 
-    /** How many streams of server-sent events and NDJSON may be open. */
+    /** The maximum number of open server-sent event and NDJSON streams. */
     public int streams() {
         return count(heapBytes / 6 / CONNECTION_BYTES);
     }
 
-    /** How many instances of REST consumers there may be. */
+    /** The maximum number of REST consumer instances. */
     public int consumers() {
         return count(heapBytes / 3 / CONSUMER_BYTES);
     }
 
-    /** The records of all polls that are being answered. */
+    /** The limit for records in all poll responses in progress. */
     public long polledBytes() {
         return heapBytes / 8;
     }
 
     /**
-     * The records that are kept for subscribers that are slightly behind; see {@code FeedLimits}.
+     * The limit for records buffered for subscribers that are slightly behind; see {@code
+     * FeedLimits}.
      */
     public long feedBytes() {
         return heapBytes / 16;
     }
 
-    /** The keys of compacted topics that are asked for as tables. */
+    /** The limit for the keys of compacted topics that are queried as tables. */
     public long tableBytes() {
         return heapBytes / 16;
     }
 
-    /** The idempotency keys that the gateway has. */
+    /** The limit for the idempotency keys that this gateway holds. */
     public long keyBytes() {
         return heapBytes / 8;
     }
 
-    /** The bodies and connections of webhooks. The cap limits their file descriptors. */
+    /** The limit for webhook bodies and connections. The cap limits their file descriptors. */
     public long webhookBytes() {
         return Math.min(heapBytes / 8, 128L << 20);
     }
 
-    /** The records that statements in SQL are reading. */
+    /** The limit for records that SQL statements are reading. */
     public long scannedBytes() {
         return heapBytes / 16;
     }
 
     /**
-     * What the engine of each of these statements may take, in a process of its own; that takes up
-     * to 256 MB beside it.
+     * The limit for the engine of each SQL statement. The engine runs in a separate process, which
+     * uses up to 256 MB in addition.
      */
     public long statementBytes() {
         return heapBytes / 4;
     }
 
-    /** The bytes that are kept on the heap for clients of sockets and streams that do not read. */
+    /**
+     * The limit for output buffered on the heap for WebSocket and stream clients that are not
+     * reading.
+     */
     public long unreadBytes() {
         return heapBytes / 32;
     }

@@ -11,15 +11,15 @@ import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
 import org.springframework.web.servlet.resource.ResourceTransformer;
 
 /**
- * The dashboard's page at an address that ends in a name. Spring takes the name for a file name and
- * refuses some, such as those with dots; groups and schemas may have such names.
+ * Serves the dashboard page at URLs that end in a resource name. Spring treats the name as a file
+ * name and rejects some, such as those with dots, that are valid for groups and schemas.
  */
 final class PageOfAnyName extends ResourceHttpRequestHandler {
 
     private final String page;
 
     /**
-     * @param folder where the page is
+     * @param folder the location of the page
      */
     PageOfAnyName(String folder, String page, ResourceTransformer transformer) {
         this.page = page;

@@ -45,7 +45,7 @@ import io.taffrail.gateway.transaction.TransactionPool;
 import io.taffrail.gateway.ws.OpenSockets;
 import io.taffrail.gateway.ws.SocketServices;
 import io.taffrail.gateway.ws.SocketUpgrades;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.service.WebServerTls;
 import java.util.Objects;
@@ -76,10 +76,10 @@ class RecordsConfiguration {
                 time.clock());
     }
 
-    /** What the doors know of schemas. */
+    /** The schemas available to the HTTP endpoints. */
     record DoorSchemas(KnownSchemas known) {}
 
-    /** Of a gateway without a registry nothing. */
+    /** Empty if the gateway has no registry. */
     @Bean
     DoorSchemas doorSchemas(ObjectProvider<KnownSchemas> registry) {
         return new DoorSchemas(registry.getIfAvailable(() -> KnownSchemas.NONE));
@@ -237,7 +237,7 @@ class RecordsConfiguration {
         return new QueueServices(
                 directory == null
                         ? Answer.refused(
-                                Rejection.UNSUPPORTED_VERSION,
+                                ErrorCode.UNSUPPORTED_VERSION,
                                 "this gateway's cluster does not support queues")
                         : Answer.of(directory),
                 metadata,
@@ -363,8 +363,8 @@ class RecordsConfiguration {
     }
 
     /**
-     * The container takes a group with the name ".." for the parent folder, and passes the request
-     * to Spring.
+     * The container treats a group named ".." as the parent directory and passes the request to
+     * Spring.
      */
     @Bean("/consumers/**")
     HttpRequestHandler consumersOfDots(ServletRegistrationBean<ConsumersServlet> consumers) {

@@ -21,7 +21,7 @@ import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The schema registry, which every gateway has. */
+/** The schema registry, which runs in every gateway. */
 @Configuration(proxyBeanMethods = false)
 class SchemasConfiguration {
 

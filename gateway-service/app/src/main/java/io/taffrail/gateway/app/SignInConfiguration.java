@@ -40,12 +40,15 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 
-/** Who sends the requests of HTTP clients, and what they may do. */
+/** Authentication and authorization of HTTP requests. */
 @Configuration(proxyBeanMethods = false)
 @Import({SessionController.class, BodyGuard.class})
 class SignInConfiguration {
 
-    /** The setting of all listeners for the time in which a running cluster is being secured. */
+    /**
+     * The setting that puts all listeners in transition mode while a running cluster is being
+     * secured.
+     */
     static final String TRANSITION = "taffrail.security.transition";
 
     @Bean
@@ -83,7 +86,7 @@ class SignInConfiguration {
                 refused);
     }
 
-    /** Then an open address is no reason for a warning. */
+    /** Suppresses the warning about a non-loopback address if authentication is required. */
     @Bean
     GuardedHttp guardedHttp(SignIn signIn) {
         return signIn::isAsked;
@@ -99,11 +102,11 @@ class SignInConfiguration {
         return factory -> factory.addEngineValves(new QueryTokenValve());
     }
 
-    /** After the filter that decides about pages from other origins. */
+    /** Runs after the origin filter. */
     @Bean
     FilterRegistrationBean<SignInFilter> everyRequest(
             SignIn signIn, ObjectProvider<SocketUpgrades> upgrades) {
-        // Filters are created with the web server, before the services behind the sockets.
+        // Filters are created with the web server, before the services that WebSockets use.
         SignInFilter filter =
                 signIn.filter(
                         RouteTable::mayBeOpen,
@@ -122,10 +125,7 @@ class SignInConfiguration {
         return registration;
     }
 
-    /**
-     * The container's own path for what has failed. Who asks for it has found nothing, and is told
-     * so.
-     */
+    /** The container's internal error path. A direct request for it gets a 404 response. */
     @Bean
     FilterRegistrationBean<Filter> pathOfErrors() {
         Filter filter =

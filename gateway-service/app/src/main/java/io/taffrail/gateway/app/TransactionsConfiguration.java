@@ -32,14 +32,14 @@ import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Requests that are written as a whole, and those that are written once. */
+/** Configures transactional and idempotent HTTP writes. */
 @Configuration(proxyBeanMethods = false)
 class TransactionsConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionsConfiguration.class);
     private static final int MAILBOX_LIMIT = 100_000;
 
-    /** The thread of all transactions of this gateway's clients. */
+    /** The thread that runs all transactions of this gateway's clients. */
     record AtomicWritesLoop(ThreadLoop loop) implements AutoCloseable {
         @Override
         public void close() {
@@ -93,7 +93,7 @@ class TransactionsConfiguration {
         return new TransactionPool(ports, config.nodeId());
     }
 
-    /** The idempotency keys that this gateway has. */
+    /** The idempotency keys that this gateway holds. */
     @Bean
     KeyShards keyShards(
             GatewayConfig config,

@@ -1,6 +1,6 @@
 /**
- * The gateway as a Spring Boot application: properties, beans, health. Beans are made on the main
- * thread; what they make runs on threads of its own.
+ * The gateway as a Spring Boot application: properties, beans and health checks. Beans are created
+ * on the main thread, and the components run on their own threads.
  */
 @NullMarked
 package io.taffrail.gateway.app;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every door over TLS, since streams and sockets take over their connection from Tomcat. */
+/** Tests every API over TLS, because streams and sockets take over their connection from Tomcat. */
 @Tag("slow")
 class HttpsTest {
 
@@ -208,7 +208,7 @@ class HttpsTest {
     }
 
     @Test
-    void anotherCertificateIsShownWithoutARestart() throws Exception {
+    void aNewCertificateIsPresentedWithoutARestart() throws Exception {
         TestCertificate second = TestCertificate.make(folder, "second", "/CN=second");
         Path kept = Files.copy(first.certificate(), folder.resolve("kept.crt"));
         Path keptKey = Files.copy(first.key(), folder.resolve("kept.key"));

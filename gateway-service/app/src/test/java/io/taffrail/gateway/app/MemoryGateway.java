@@ -15,7 +15,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.KnownSchemas.KnownSchema;
 import io.taffrail.kernel.config.NodeAccess;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
@@ -97,11 +97,11 @@ public final class MemoryGateway implements AutoCloseable {
             return (gateway, _, _) ->
                     CompletableFuture.completedFuture(
                             Answer.refused(
-                                    Rejection.COORDINATOR_NOT_AVAILABLE,
+                                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                     "there is no gateway " + gateway));
         }
 
-        /** Open to everybody, unless the test closes it by the settings of the gateway. */
+        /** Open to everyone, unless the test restricts access in the gateway's settings. */
         @Bean
         NodeAccess nodeAccess(GatewayProperties properties, MemoryCluster cluster) {
             var access = new NodeAccess(properties.brokerProperties());
@@ -159,7 +159,7 @@ public final class MemoryGateway implements AutoCloseable {
         return context.getBean(MemoryCluster.class);
     }
 
-    /** Registers an Avro schema, and gives its id. */
+    /** Registers an Avro schema, and returns its id. */
     public int addSchema(String subject, String text) {
         return addSchema(subject, SchemaType.AVRO, text);
     }
@@ -201,7 +201,7 @@ public final class MemoryGateway implements AutoCloseable {
         return context.getBeansOfType(type).values();
     }
 
-    /** What the servlets are registered for. */
+    /** The paths that servlets are registered for. */
     public Set<String> servletPaths() {
         var paths = new HashSet<String>();
         context.getBean(ServletContext.class)
@@ -230,7 +230,7 @@ public final class MemoryGateway implements AutoCloseable {
         node.close();
     }
 
-    /** For a look by hand: {@code MemoryGateway 8080}. */
+    /** For manual testing: {@code MemoryGateway 8080}. */
     public static void main(String[] arguments) {
         start(Map.of("server.port", arguments.length == 0 ? "8080" : arguments[0]));
     }

@@ -21,12 +21,10 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * A gateway that asks its clients who they are. The password of each user is the name backwards.
- */
+/** A gateway that requires authentication. Each user's password is the user name reversed. */
 public final class SecuredGateway implements AutoCloseable {
 
-    /** May do everything. */
+    /** The super user. */
     public static final String ROOT = "root";
 
     private static final String MECHANISM = "SCRAM-SHA-256";
@@ -67,7 +65,7 @@ public final class SecuredGateway implements AutoCloseable {
                                 user, MECHANISM, Passwords.credential(MECHANISM, password)));
     }
 
-    /** As if both were of one cluster. */
+    /** Copies a user's credentials, as if both gateways belonged to one cluster. */
     public void takeUser(String name, SecuredGateway from) {
         from.gateway
                 .cluster()
@@ -96,7 +94,7 @@ public final class SecuredGateway implements AutoCloseable {
                 ResourcePattern.literal(kind, name), Principal.user(user), "*", operation, true);
     }
 
-    /** The header's value for that user. */
+    /** The Authorization header for that user. */
     public static String basic(String user) {
         return basic(user, password(user));
     }
@@ -107,7 +105,7 @@ public final class SecuredGateway implements AutoCloseable {
     }
 
     /**
-     * @param headers name, value, name, value
+     * @param headers alternating names and values
      */
     public HttpResponse<String> get(String path, String... headers)
             throws IOException, InterruptedException {

@@ -11,7 +11,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A certificate for localhost that has signed itself, made by openssl. */
+/** A self-signed certificate for localhost, created with openssl. */
 public record TestCertificate(Path certificate, Path key) {
 
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -52,7 +52,7 @@ public record TestCertificate(Path certificate, Path key) {
         return Path.of(certificate + ".p12");
     }
 
-    /** For a server that shows it. */
+    /** The settings of a server that presents this certificate. */
     public Map<String, Object> ofServer() {
         return Map.of(
                 "server.ssl.certificate",
@@ -61,7 +61,7 @@ public record TestCertificate(Path certificate, Path key) {
                 "file:" + key);
     }
 
-    /** For a client that trusts this one, and shows another. */
+    /** The context of a client that trusts this certificate, and presents another. */
     public SSLContext client(TestCertificate own) throws Exception {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);

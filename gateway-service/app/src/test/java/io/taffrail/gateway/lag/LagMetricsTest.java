@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What a scrape reads of groups, and that it goes away with them. */
+/** The lag metrics of groups, which are removed with the group. */
 class LagMetricsTest {
 
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
@@ -42,7 +42,7 @@ class LagMetricsTest {
     }
 
     @Test
-    void seriesComeWithAGroupFollowItAndGoWithIt() throws Exception {
+    void seriesAreCreatedUpdatedAndRemovedWithTheirGroup() throws Exception {
         gateway.cluster().addTopic("orders", 2);
         post("orders");
         post("orders");

@@ -77,7 +77,8 @@ class ChangingTopicTest {
     void aKeyBelongsToTheTopicThatReceivesTheRecords() throws Exception {
         gateway.cluster().addTopic("slow", 1);
         String path = "/topics/slow/records";
-        // More than the sockets buffer, so the gateway has begun to read it when it is sent.
+        // Larger than the socket buffers, so the gateway has started reading by the time it is
+        // sent.
         String blankLines = (" ".repeat(1023) + "\n").repeat(4096);
         try (var upload = new Upload(path, "Content-Type: " + NDJSON + "\r\nIdempotency-Key: u")) {
             upload.send(blankLines);

@@ -35,7 +35,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void anEventInUtf16IsStoredInTheOneThatItsTypeThenNames() throws Exception {
+    void anEventInUtf16IsStoredInUtf8WithAMatchingContentType() throws Exception {
         gateway.cluster().addTopic("wide", 1);
         String event = "{\"specversion\":\"1.0\",\"id\":\"é\",\"source\":\"/s\",\"type\":\"t\"}";
         var answer =
@@ -66,7 +66,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void aStructuredEventComesOutAsItCameIn() throws Exception {
+    void aStructuredEventRoundTrips() throws Exception {
         gateway.cluster().addTopic("structured", 1);
         var answer = http.post("/topics/structured/records", EVENT, "Content-Type", STRUCTURED);
         assertThat(answer.statusCode()).isEqualTo(201);
@@ -76,7 +76,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void aBatchIsAsManyRecordsAsItHasEvents() throws Exception {
+    void aBatchBecomesOneRecordPerEvent() throws Exception {
         gateway.cluster().addTopic("batch", 1);
         var answer =
                 http.post(
@@ -92,7 +92,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void oneBadEventOfABatchKeepsAllOut() throws Exception {
+    void oneInvalidEventRejectsTheWholeBatch() throws Exception {
         gateway.cluster().addTopic("half", 1);
         var answer = http.post("/topics/half/records", "[" + EVENT + ",{}]", "Content-Type", BATCH);
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -102,7 +102,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void aBadEventIsToldWhichAttributeItIs() throws Exception {
+    void theErrorForAnInvalidEventNamesTheAttribute() throws Exception {
         gateway.cluster().addTopic("bad", 1);
         assertThat(http.post("/topics/bad/records", "x", "ce-id", "1").body())
                 .contains("specversion is missing");
@@ -116,7 +116,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void aKeyIsTakenFromAnAttributeForThoseWhoAskAndGivenByThoseWhoSayIt() throws Exception {
+    void aKeyComesFromAnAttributeOnRequestUnlessItIsGivenExplicitly() throws Exception {
         gateway.cluster().addTopic("keyed", 1);
         String path = "/topics/keyed/records?key_from=partitionkey";
         http.post(path, EVENT, "Content-Type", STRUCTURED);
@@ -158,7 +158,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void aRecordThatWasNoEventBecomesOneOfItsPlace() throws Exception {
+    void aPlainRecordBecomesAnEventIdentifiedByItsPosition() throws Exception {
         gateway.cluster().addTopic("plain", 1);
         http.post(
                 "/topics/plain/records",
@@ -189,7 +189,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void whatOnlyClaimsToBeAnEventIsDataOfOne() throws Exception {
+    void aRecordThatOnlyClaimsToBeAnEventBecomesTheDataOfOne() throws Exception {
         gateway.cluster().addTopic("claims", 1);
         http.post("/topics/claims/records", "{\"id\":1}", "Kafka-Header-content-type", STRUCTURED);
         http.post("/topics/claims/records", "1", "Kafka-Header-ce_id", "1");
@@ -199,7 +199,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void eventsComeByEveryDoorThatStreams() throws Exception {
+    void everyStreamingApiDeliversEvents() throws Exception {
         gateway.cluster().addTopic("doors", 1);
         http.post("/topics/doors/records", EVENT, "Content-Type", STRUCTURED);
         String query = "?from=earliest&limit=1&format=cloudevents";
@@ -216,7 +216,7 @@ class CloudEventsTest {
     }
 
     @Test
-    void aSenderOfWebHooksIsToldThatItsEventsAreWanted() throws Exception {
+    void theWebhookValidationHandshakeIsAccepted() throws Exception {
         gateway.cluster().addTopic("hooks", 1);
         String sender = "events.example.com";
         var consent =
@@ -232,7 +232,7 @@ class CloudEventsTest {
         assertThat(consent.headers().firstValue("WebHook-Allowed-Origin")).hasValue(sender);
         assertThat(consent.headers().firstValue("WebHook-Allowed-Rate")).hasValue("*");
         assertThat(consent.headers().firstValue("Allow").orElseThrow()).contains("POST");
-        // It has to name itself from then on.
+        // The sender must identify itself in later requests.
         assertThat(http.post("/topics/hooks/records", "{}", "Origin", sender).statusCode())
                 .isEqualTo(201);
     }

@@ -24,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What each door shows of transactions: the committed ones, unless it is asked for all. */
+/**
+ * Every API returns only committed transactional records, unless the client requests uncommitted
+ * ones too.
+ */
 class CommittedRecordsTest {
 
     private static final Pattern VALUE = Pattern.compile("\"value\":\"(\\w+)\"");
@@ -47,7 +50,7 @@ class CommittedRecordsTest {
         gateway.close();
     }
 
-    /** Offsets 4 and 5 are markers, and from 6 on an open transaction holds readers back. */
+    /** Offsets 4 and 5 are markers, and an open transaction blocks consumers from offset 6. */
     private static void fill(String topic) throws Exception {
         gateway.cluster().addTopic(topic, 1);
         http.post("/topics/" + topic + "/records", "before");
@@ -87,7 +90,7 @@ class CommittedRecordsTest {
         "records?search=%22e%22,text/event-stream",
         "partitions/0/records?offset=0,application/json"
     })
-    void aReadHasCommittedRecordsUnlessItAsksForAll(String path, String type) throws Exception {
+    void aReadReturnsCommittedRecordsUnlessItRequestsAll(String path, String type) throws Exception {
         String url = "/topics/mixed/" + path;
         var committed = http.get(url, "Accept", type);
         assertThat(committed.statusCode()).as(committed.body()).isEqualTo(200);
@@ -99,7 +102,7 @@ class CommittedRecordsTest {
     }
 
     @Test
-    void positionsGoOnBehindMarkersAndTheLastRecordsAreCounted() throws Exception {
+    void positionsAdvancePastMarkersAndTailReadsCountRecords() throws Exception {
         assertThat(http.get("/topics/mixed/records?from=mixed:0=3").body())
                 .contains("\"value\":\"after\"", "\"next\":\"mixed:0=6\"");
         assertThat(http.get("/topics/mixed/records?from=mixed:0=4").body())
@@ -111,7 +114,7 @@ class CommittedRecordsTest {
     }
 
     @Test
-    void anOffsetWithoutACommittedRecordSaysWhatItMayBe() throws Exception {
+    void anOffsetWithoutACommittedRecordReportsThePossibleCauses() throws Exception {
         var hidden = http.get("/topics/mixed/partitions/0/records/6");
         assertThat(hidden.statusCode()).isEqualTo(404);
         assertThat(hidden.body()).contains("offsets 0 to 7", "open or aborted transaction");
@@ -124,7 +127,7 @@ class CommittedRecordsTest {
     }
 
     @Test
-    void aPageThatWaitsIsNotEndedByAMarker() throws Exception {
+    void aMarkerDoesNotEndALongPoll() throws Exception {
         fill("waiting");
         var request =
                 http.request(
@@ -155,7 +158,7 @@ class CommittedRecordsTest {
     }
 
     @Test
-    void aSubscriptionByFrameChoosesToo() throws Exception {
+    void aSubscribeFrameCanSetTheIsolationLevel() throws Exception {
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             String frame = "{\"type\":\"subscribe\",\"id\":\"%s\",\"topics\":[\"mixed\"],%s}";
             probe.say(frame.formatted("a", "\"from\":\"earliest\""));
@@ -169,9 +172,11 @@ class CommittedRecordsTest {
         }
     }
 
-    /** The marker comes when the member has its records already, and is committed as read. */
+    /**
+     * The marker arrives after the member has received its records, and is committed as consumed.
+     */
     @Test
-    void aGroupCommitsBehindMarkersSoThatItsLagBecomesZero() throws Exception {
+    void aGroupCommitsPastMarkersSoThatItsLagBecomesZero() throws Exception {
         gateway.cluster().addTopic("grouped", 1);
         write("grouped", 1, "committed");
         end("grouped", 1, true);
@@ -192,7 +197,7 @@ class CommittedRecordsTest {
     }
 
     @Test
-    void aConsumerOfVersion2ReadsByItsIsolationLevel() throws Exception {
+    void aV2ConsumerUsesItsIsolationLevel() throws Exception {
         assertThat(polled("one", "{\"format\":\"json\",\"auto.offset.reset\":\"earliest\"}"))
                 .contains("\"offset\":3", "\"offset\":1")
                 .doesNotContain("\"offset\":2");
@@ -222,7 +227,7 @@ class CommittedRecordsTest {
     }
 
     @Test
-    void aTableHasTheLatestCommittedRecordAndAnswersWhileATransactionIsOpen() throws Exception {
+    void aTableReturnsTheLatestCommittedRecordWhileATransactionIsOpen() throws Exception {
         gateway.cluster().addTopic("prices", 1);
         gateway.cluster()
                 .apply(
@@ -284,7 +289,7 @@ class CommittedRecordsTest {
                 "/topics/mixed/partitions/0/records/0",
                 "/topics/mixed/partitions/0/offsets"
             })
-    void anUnknownIsolationIsRefusedWithTheNames(String path) throws Exception {
+    void anUnknownIsolationIsRejectedWithTheValidNames(String path) throws Exception {
         var refused = http.get(path + (path.contains("?") ? "&" : "?") + "isolation=read");
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(refused.body()).contains("isolation=read", "committed or uncommitted");

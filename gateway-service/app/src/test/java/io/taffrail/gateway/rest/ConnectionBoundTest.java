@@ -8,14 +8,14 @@ import io.taffrail.gateway.rest.connection.ConnectionBound;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** How many connections there may be, and what one more is told. */
+/** The connection limits, and the response to a connection that exceeds them. */
 class ConnectionBoundTest {
 
     private static final String SETTING = "taffrail.gateway.sockets-max";
     private static final long DEFAULT_HEAP = 256L << 20;
 
     @Test
-    void withoutASettingTheHeapDecides() {
+    void theDefaultLimitDependsOnTheHeap() {
         ConnectionBound bound = sockets(null, 500, 1_000);
         assertThat(bound.max()).isEqualTo(500);
         assertThat(bound.refusal().status()).isEqualTo(503);
@@ -23,7 +23,7 @@ class ConnectionBoundTest {
     }
 
     @Test
-    void aSettingHoldsWhateverTheHeapHasRoomFor() {
+    void aConfiguredLimitAppliesRegardlessOfTheHeap() {
         ConnectionBound bound = sockets(700, 500, 1_000);
         assertThat(bound.max()).isEqualTo(700);
         assertThat(bound.refusal().status()).isEqualTo(429);
@@ -31,7 +31,7 @@ class ConnectionBoundTest {
     }
 
     @Test
-    void noSettingHelpsAgainstAProcessThatMayOpenNoMoreFiles() {
+    void theFileDescriptorLimitCapsAConfiguredLimit() {
         ConnectionBound bound = sockets(2_000, 500, 1_000);
         assertThat(bound.max()).isEqualTo(1_000);
         assertThat(bound.refusal().status()).isEqualTo(503);
@@ -39,14 +39,14 @@ class ConnectionBoundTest {
     }
 
     @Test
-    void aNodeAsItComesHasRoomForTenThousandSocketsAndFiveThousandStreams() {
+    void theDefaultsAllowTenThousandSocketsAndFiveThousandStreams() {
         var heap = new MemoryShares(DEFAULT_HEAP);
         assertThat(heap.sockets()).isGreaterThan(10_000);
         assertThat(heap.streams()).isGreaterThan(5_000);
     }
 
     @Test
-    void refusedOnesAreStillLetInAndLogsKeepFilesOfTheirOwn() {
+    void fileDescriptorsAreReservedForRejectedConnectionsAndLogs() {
         var files = new FileShares(20_000);
         int connections = files.connections(files.sockets());
         assertThat(connections).isGreaterThan(files.sockets()).isLessThan(20_000);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The built dashboard as a browser gets it. */
+/** How the built dashboard is served to a browser. */
 class DashboardTest {
 
     private static final Pattern SCRIPT = Pattern.compile("src=\"([^\"]*assets/[^\"]+\\.js)\"");
@@ -39,7 +39,7 @@ class DashboardTest {
     }
 
     @Test
-    void theRootLeadsToThePage() throws Exception {
+    void theRootRedirectsToThePage() throws Exception {
         HttpResponse<String> root = http.get("/");
 
         assertThat(root.statusCode()).isEqualTo(302);
@@ -51,7 +51,7 @@ class DashboardTest {
     }
 
     @Test
-    void everyAddressOfThePageIsThePage() throws Exception {
+    void everyDashboardPathServesThePage() throws Exception {
         for (String address :
                 new String[] {
                     "/ui/topics",
@@ -69,17 +69,17 @@ class DashboardTest {
     }
 
     @Test
-    void whatTheApiDoesNotKnowIsNoPage() throws Exception {
+    void anUnknownApiPathDoesNotServeThePage() throws Exception {
         assertThat(http.get("/ui/v1/nothing", "Accept", "text/html").statusCode()).isEqualTo(404);
     }
 
     @Test
-    void aMissingAssetIsNoPage() throws Exception {
+    void aMissingAssetDoesNotServeThePage() throws Exception {
         assertThat(http.get("/ui/assets/gone.js").statusCode()).isEqualTo(404);
     }
 
     @Test
-    void assetsAreKeptForEverAndThePageIsAskedForAgain() throws Exception {
+    void assetsAreCachedAsImmutableAndThePageIsRevalidated() throws Exception {
         HttpResponse<String> asset = http.get(script("/ui/"));
 
         assertThat(asset.statusCode()).isEqualTo(200);
@@ -88,7 +88,7 @@ class DashboardTest {
     }
 
     @Test
-    void scriptsAndStylesAreSentPacked() throws Exception {
+    void scriptsAndStylesAreCompressed() throws Exception {
         String style = asset("/ui/", STYLE);
         for (String path : new String[] {script("/ui/"), style}) {
             HttpResponse<String> plain = http.get(path);
@@ -106,7 +106,7 @@ class DashboardTest {
     }
 
     @Test
-    void whatTheDashboardAsksForIsPackedAndRecordsAreNot() throws Exception {
+    void dashboardResponsesAreCompressedAndRecordsAreNot() throws Exception {
         String settings = "/v3/clusters/memory-cluster-id/brokers/1/configs";
         http.post("/topics/packed/records", "x".repeat(5_000));
 
@@ -131,7 +131,7 @@ class DashboardTest {
     }
 
     @Test
-    void theScriptIsFoundFromEveryAddressAlsoBelowAProxysPath() throws Exception {
+    void theScriptResolvesFromEveryPathAndBelowAProxyPrefix() throws Exception {
         assertThat(script("/ui/topics/a.b/records")).isEqualTo(script("/ui/"));
         assertThat(http.get("/ui/topics/a.b/records").body()).doesNotContain("=\"/ui/");
     }
@@ -147,7 +147,7 @@ class DashboardTest {
     }
 
     @Test
-    void nothingFromElsewhereRunsInThePage() throws Exception {
+    void theContentSecurityPolicyBlocksOtherOrigins() throws Exception {
         String page = http.get("/ui/").body();
 
         assertThat(http.get("/ui/").headers().firstValue("Content-Security-Policy"))
@@ -159,7 +159,7 @@ class DashboardTest {
     }
 
     @Test
-    void theApisPathsStayTheApis() throws Exception {
+    void theDashboardDoesNotShadowApiPaths() throws Exception {
         HttpResponse<String> topics = http.get("/topics", "Accept", "text/html");
 
         assertThat(topics.body()).doesNotContain("<title>");

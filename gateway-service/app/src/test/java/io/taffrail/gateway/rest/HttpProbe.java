@@ -13,7 +13,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Asks a gateway as a client would; headers come as name, value, name, value. */
+/** An HTTP client for a gateway. Headers are passed as alternating names and values. */
 final class HttpProbe {
 
     private static final Duration WAIT = Duration.ofSeconds(15);
@@ -54,7 +54,7 @@ final class HttpProbe {
         return request.build();
     }
 
-    /** A text as it stands in a query. */
+    /** URL-encodes a query value. */
     static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }

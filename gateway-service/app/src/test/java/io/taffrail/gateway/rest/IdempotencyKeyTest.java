@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.http.route.Route;
 import io.taffrail.gateway.http.route.RouteTable;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** POSTs of records with the header {@code Idempotency-Key}, at each door that takes some. */
+/**
+ * POSTs of records with the {@code Idempotency-Key} header, on every endpoint that accepts records.
+ */
 class IdempotencyKeyTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id/topics/";
@@ -119,7 +121,7 @@ class IdempotencyKeyTest {
 
     @ParameterizedTest
     @MethodSource("doors")
-    void aRepeatedRequestIsAnsweredAsTheFirst(Door door) throws Exception {
+    void aRetryGetsTheSameResponseAsTheFirstRequest(Door door) throws Exception {
         String topic = "door-" + Math.abs(door.toString().hashCode());
         HttpResponse<String> first = door.post(topic, "k-1");
         HttpResponse<String> again = door.post(topic, "k-1");
@@ -255,7 +257,7 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void aKeyWithQuotesIsTheSameKey() throws Exception {
+    void aQuotedKeyIsTheSameKey() throws Exception {
         var door = new Door("/topics/{t}/records", "x", 1);
         door.post("quoted", "a\\b");
 
@@ -264,7 +266,7 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void aKeyIsAnotherKeyForAnotherTopic() throws Exception {
+    void aKeyIsScopedToItsTopic() throws Exception {
         var door = new Door("/topics/{t}/records", "x", 1);
         door.post("one", "same");
 
@@ -275,7 +277,7 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void anotherRequestWithTheKeyIsRefused() throws Exception {
+    void aDifferentRequestWithTheSameKeyIsRejected() throws Exception {
         var door = new Door("/topics/{t}/records", "x", 1);
         door.post("reused", "k");
 
@@ -289,7 +291,7 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void keysThatAreNoneAreRefused() throws Exception {
+    void invalidKeysAreRejected() throws Exception {
         var door = new Door("/topics/{t}/records", "x", 1);
         for (String key : List.of("", "\"\"", "\"open", "k".repeat(256))) {
             HttpResponse<String> answer = door.post("wrong", key);
@@ -301,7 +303,7 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void aRefusedRequestWritesNothingAndLeavesItsKeyFree() throws Exception {
+    void aRejectedRequestWritesNothingAndLeavesItsKeyUnused() throws Exception {
         gateway.cluster().addTopic("late", 1);
         String lines = "{\"value\":1}\n{\"value\":2,\"partition\":7}\n";
         HttpResponse<String> refused =
@@ -321,10 +323,10 @@ class IdempotencyKeyTest {
     }
 
     @Test
-    void whatAGatewayDoesNotLearnAtOnceIsTriedAgain() throws Exception {
+    void retriableErrorsAreRetried() throws Exception {
         gateway.cluster().addTopic("moving", 1);
         gateway.cluster()
-                .refuseNext(Rejection.NOT_LEADER_OR_FOLLOWER, Rejection.LEADER_NOT_AVAILABLE);
+                .refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.LEADER_NOT_AVAILABLE);
 
         assertThat(new Door("/topics/{t}/records", "x", 1).post("moving", "k").statusCode())
                 .isEqualTo(201);
@@ -332,7 +334,7 @@ class IdempotencyKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"__idempotency_keys", "__transaction_state", "__consumer_offsets"})
-    void usersCannotWriteToTheTopicsOfGateways(String topic) throws Exception {
+    void usersCannotWriteToTheGatewaysInternalTopics(String topic) throws Exception {
         String path = "/topics/" + topic + "/records?key=a";
         for (HttpResponse<String> response :
                 List.of(

@@ -159,7 +159,9 @@ class KeyVersionsTest {
         assertThat(retained()).hasSize(4);
     }
 
-    /** Writes these bytes, as a Kafka client does: the topic is not compacted meanwhile. */
+    /**
+     * Writes the exact bytes, as a Kafka client does, while the topic is temporarily not compacted.
+     */
     private void store(String key, int partition, String more) throws Exception {
         setPolicy("delete");
         post(

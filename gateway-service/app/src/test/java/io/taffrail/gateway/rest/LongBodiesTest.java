@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.json.JsonScanner;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Bodies and pages that are gone through a part at a time show nothing of it. */
+/** Processing large bodies and pages in chunks does not affect the result. */
 class LongBodiesTest {
 
     private static final String[] NDJSON = {"Content-Type", "application/x-ndjson"};
@@ -36,7 +36,7 @@ class LongBodiesTest {
         gateway.close();
     }
 
-    /** Longer than what is sent or read at once, and with a number in each line. */
+    /** Numbered lines, larger than one chunk. */
     private static String lines() {
         var lines = new StringBuilder();
         for (int i = 0; i < LINES; i++) {
@@ -50,7 +50,7 @@ class LongBodiesTest {
     }
 
     @Test
-    void eachLineOfALongUploadHasItsOutcomeInItsPlace() throws Exception {
+    void eachLineOfALargeUploadHasItsResultInOrder() throws Exception {
         gateway.cluster().addTopic("long", 1);
         var answer = http.post("/topics/long/records", lines(), NDJSON);
         assertThat(answer.statusCode()).isEqualTo(200);
@@ -63,7 +63,7 @@ class LongBodiesTest {
     }
 
     @Test
-    void ofALongUploadWithABadLastLineNothingIsWritten() throws Exception {
+    void aLargeUploadWithAnInvalidLastLineWritesNothing() throws Exception {
         gateway.cluster().addTopic("bad", 1);
         var answer = http.post("/topics/bad/records", lines() + "{\"n\":", NDJSON);
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -72,9 +72,9 @@ class LongBodiesTest {
     }
 
     @Test
-    void aClusterThatTakesNothingIsAskedOnceForALongUpload() throws Exception {
+    void aClusterThatRejectsWritesIsTriedOnceForALargeUpload() throws Exception {
         gateway.cluster().addTopic("refusing", 1);
-        gateway.cluster().refuseNext(Rejection.THROTTLING_QUOTA_EXCEEDED);
+        gateway.cluster().refuseNext(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
         var answer = http.post("/topics/refusing/records", lines(), NDJSON);
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(answer.headers().firstValue("Retry-After")).hasValue("1");
@@ -83,7 +83,7 @@ class LongBodiesTest {
     }
 
     @Test
-    void aLongPageIsWholeInEveryForm() throws Exception {
+    void aLargePageIsCompleteInEveryFormat() throws Exception {
         gateway.cluster().addTopic("pages", 1);
         int count = 40;
         for (int i = 0; i < count; i++) {
@@ -109,7 +109,7 @@ class LongBodiesTest {
     }
 
     @Test
-    void whatItsTopicDoesNotTakeIsRefusedBeforeItComes() throws Exception {
+    void aBodyAboveTheTopicsLimitIsRejectedBeforeItIsRead() throws Exception {
         gateway.cluster().addTopic("small", 1);
         try (var socket = new Socket("localhost", gateway.port())) {
             String head =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** More at once than there is memory for. */
+/** More concurrent uploads than fit in memory. */
 class ManyUploadsTest {
 
     private static final String NDJSON = "application/x-ndjson";
@@ -39,7 +39,7 @@ class ManyUploadsTest {
     }
 
     @Test
-    void someWaitAndTheRestAreRefusedAndEachIsToldTheTruth() throws Exception {
+    void someUploadsWaitTheRestAreRejectedAndEveryResponseIsAccurate() throws Exception {
         gateway.cluster().addTopic("uploads", 1);
         http.post("/topics/uploads/records", "first");
         String body = ("x".repeat(99) + "\n").repeat(LINES);

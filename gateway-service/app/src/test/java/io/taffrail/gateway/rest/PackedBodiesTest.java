@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bodies with a Content-Encoding, text as editors save it, and bodies that are too large. */
+/** Bodies with a Content-Encoding, text in various charsets, and bodies that are too large. */
 class PackedBodiesTest {
 
     private static final int BODY_BYTES_MAX = 64 * 1024;
@@ -44,7 +44,7 @@ class PackedBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd", "GZIP", "Zstd", "identity"})
-    void aPackedBodyIsStoredUnpacked(String encoding) throws Exception {
+    void aCompressedBodyIsStoredDecompressed(String encoding) throws Exception {
         String value = "packed with " + encoding;
         var answer =
                 http.post(
@@ -58,7 +58,7 @@ class PackedBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
-    void aStreamOfLinesMayBePacked(String encoding) throws Exception {
+    void aStreamOfLinesMayBeCompressed(String encoding) throws Exception {
         byte[] body = pack(encoding, "1\n2\n3\n".getBytes(StandardCharsets.UTF_8));
         var answer = stream(encoding, body);
         assertThat(answer).endsWith("{\"summary\":{\"ok\":3,\"failed\":0}}\n");
@@ -66,7 +66,7 @@ class PackedBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
-    void aBodyThatIsNotPackedAsItSaysIsABadRequest(String encoding) throws Exception {
+    void aBodyThatDoesNotMatchItsEncodingIsABadRequest(String encoding) throws Exception {
         var answer =
                 http.post("/topics/packed/records", "plain text", "Content-Encoding", encoding);
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -75,7 +75,7 @@ class PackedBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
-    void aPackedBodyThatWasCutOffIsABadRequest(String encoding) throws Exception {
+    void aTruncatedCompressedBodyIsABadRequest(String encoding) throws Exception {
         byte[] whole = pack(encoding, "cut in the middle of it".getBytes(StandardCharsets.UTF_8));
         byte[] half = Arrays.copyOf(whole, whole.length - 6);
         var answer = http.post("/topics/packed/records", half, "Content-Encoding", encoding);
@@ -85,7 +85,7 @@ class PackedBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
-    void aStreamThatIsNotPackedAsItSaysEndsWithTheError(String encoding) throws Exception {
+    void aStreamThatDoesNotMatchItsEncodingEndsWithAnError(String encoding) throws Exception {
         String answer = stream(encoding, "1\n2\n".getBytes(StandardCharsets.UTF_8));
         assertThat(answer)
                 .contains("\"error\":{\"error_code\":400")
@@ -94,7 +94,7 @@ class PackedBodiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zstd"})
-    void aBodyThatUnpacksToMoreThanTheBoundIsTooLarge(String encoding) throws Exception {
+    void aBodyThatDecompressesBeyondTheLimitIsTooLarge(String encoding) throws Exception {
         byte[] bomb = pack(encoding, new byte[BODY_BYTES_MAX + 1]);
         assertThat(bomb.length).isLessThan(BODY_BYTES_MAX / 100);
         var answer = http.post("/topics/packed/records", bomb, "Content-Encoding", encoding);
@@ -113,7 +113,7 @@ class PackedBodiesTest {
         "'',ISO-8859-1,; charset=iso-8859-1",
         "'',windows-1252,;Charset=\"windows-1252\""
     })
-    void linesAreReadHoweverTheyWereSaved(String mark, Charset charset, @Nullable String declared)
+    void linesAreReadInAnyCharsetAndLineEnding(String mark, Charset charset, @Nullable String declared)
             throws Exception {
         String topic = "saved" + Math.abs(Objects.hash(mark, charset, declared));
         gateway.cluster().addTopic(topic, 1);
@@ -135,7 +135,7 @@ class PackedBodiesTest {
     }
 
     @Test
-    void textOfAnEncodingThatIsNotNamedIsRefusedByItsPlace() throws Exception {
+    void textInAnUndeclaredCharsetIsRejectedWithItsPosition() throws Exception {
         byte[] body = "{\"a\":1}\n{\"a\":\"é\"}\n{\"a\":3}\n".getBytes(StandardCharsets.ISO_8859_1);
         String path = "/topics/packed/records";
         var answer = http.post(path, body, "Content-Type", "application/x-ndjson");
@@ -180,7 +180,7 @@ class PackedBodiesTest {
     }
 
     @Test
-    void aSequenceIsCutAtItsSeparators() throws Exception {
+    void aSequenceIsSplitAtItsSeparators() throws Exception {
         gateway.cluster().addTopic("sequence", 1);
         String type = "application/json-seq";
         String path = "/topics/sequence/records";
@@ -205,7 +205,7 @@ class PackedBodiesTest {
     }
 
     @Test
-    void whoSendsAllBeforeListeningHearsThatItIsTooLarge() throws Exception {
+    void aClientThatSendsTheWholeBodyFirstStillReceives413() throws Exception {
         for (String path :
                 new String[] {"/topics/packed/records", "/topics/packed", "/consumers/g"}) {
             try (var connection = new Socket("localhost", gateway.port())) {
@@ -227,7 +227,7 @@ class PackedBodiesTest {
     }
 
     @Test
-    void anAnnouncedLengthAboveTheBoundIsTooLarge() throws Exception {
+    void aContentLengthAboveTheLimitIsTooLarge() throws Exception {
         var answer = http.post("/topics/packed/records", new byte[BODY_BYTES_MAX + 1]);
         assertThat(answer.statusCode()).isEqualTo(413);
         assertThat(answer.headers().firstValue("Content-Type"))
@@ -235,7 +235,7 @@ class PackedBodiesTest {
     }
 
     @Test
-    void aBodyOfUnknownLengthIsTooLargeOnceItPassesTheBound() throws Exception {
+    void aBodyOfUnknownLengthIsTooLargeOnceItExceedsTheLimit() throws Exception {
         byte[] body = new byte[BODY_BYTES_MAX + 1];
         var answer =
                 http.send(

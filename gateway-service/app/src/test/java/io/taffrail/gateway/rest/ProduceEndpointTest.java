@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.link.ClusterAdmin.ConfigChange;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void aBodyIsOneRecordWhoseOffsetIsTold() throws Exception {
+    void aBodyIsOneRecordWhoseOffsetIsReturned() throws Exception {
         gateway.cluster().addTopic("single", 1);
         var answer =
                 http.post(
@@ -112,7 +112,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void keyPartitionTimeAndHeadersStandInHttpHeaders() throws Exception {
+    void keyPartitionTimestampAndHeadersComeFromHttpHeaders() throws Exception {
         gateway.cluster().addTopic("dressed", 3);
         var answer =
                 http.post(
@@ -136,7 +136,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void theyMayStandInTheQueryToo() throws Exception {
+    void recordMetadataMayAlsoBeInTheQuery() throws Exception {
         gateway.cluster().addTopic("query", 2);
         var answer =
                 http.post(
@@ -148,7 +148,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void whatCannotBeReadOfThemIsABadRequest() throws Exception {
+    void invalidRecordMetadataIsABadRequest() throws Exception {
         gateway.cluster().addTopic("wrong", 1);
         for (String query : List.of("partition=-1", "partition=x", "timestamp=soon", "acks=2")) {
             var answer = http.post("/topics/wrong/records?" + query, "x");
@@ -206,7 +206,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void theKeyAndTheHeadersOfARequestAreThoseOfEachLine() throws Exception {
+    void theRequestsKeyAndHeadersApplyToEachLine() throws Exception {
         gateway.cluster().addTopic("keyed-lines", 2);
         var answer =
                 http.post(
@@ -284,7 +284,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void whenSomeLinesFailEachSaysSo() throws Exception {
+    void eachFailedLineReportsItsError() throws Exception {
         gateway.cluster().addTopic("mixed", 1);
         var answer =
                 http.post(
@@ -298,7 +298,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void whenAllLinesFailTheStatusSaysSo() throws Exception {
+    void theStatusIsAnErrorWhenAllLinesFail() throws Exception {
         gateway.cluster().addTopic("failing", 1);
         var answer =
                 http.post(
@@ -310,9 +310,10 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void reportsComeWhileTheBodyIsStillOpen() throws Exception {
+    void reportsArriveWhileTheBodyIsStillOpen() throws Exception {
         gateway.cluster().addTopic("stream", 1);
-        // By hand, because Java's client reads no answer before it has sent the whole body.
+        // Uses a raw socket, because Java's client reads no response until it has sent the whole
+        // body.
         try (var connection = new Socket("localhost", gateway.port());
                 var answer =
                         new BufferedReader(
@@ -337,7 +338,7 @@ class ProduceEndpointTest {
         connection.getOutputStream().flush();
     }
 
-    /** Passes over the head of the answer and the sizes of its chunks. */
+    /** Skips the response's headers and chunk sizes. */
     private static String nextReport(BufferedReader answer) throws IOException {
         String line = answer.readLine();
         while (!line.startsWith("{")) {
@@ -347,7 +348,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void aClientMayPreferToHearLess() throws Exception {
+    void aClientMayPreferAMinimalResponse() throws Exception {
         gateway.cluster().addTopic("terse", 1);
         var minimal = http.post("/topics/terse/records", "x", "Prefer", "return=minimal");
         assertThat(minimal.statusCode()).isEqualTo(204);
@@ -361,7 +362,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void withAcks0TheAnswerIs202AndHasNoOffset() throws Exception {
+    void withAcks0TheResponseIs202AndHasNoOffset() throws Exception {
         gateway.cluster().addTopic("unheard", 1);
         long before = gateway.cluster().unansweredWriteCount();
         var answer = http.post("/topics/unheard/records?acks=0", "x");
@@ -379,7 +380,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void aRecordAboveTheTopicsBoundIsTooLarge() throws Exception {
+    void aRecordAboveTheTopicsLimitIsTooLarge() throws Exception {
         gateway.cluster().addTopic("small", 1);
         set("small", "max.message.bytes", "1000");
         var answer = http.post("/topics/small/records", "x".repeat(1001));
@@ -443,7 +444,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void aRecordWithoutAKeyDoesNotFitACompactedTopic() throws Exception {
+    void aCompactedTopicRejectsARecordWithoutAKey() throws Exception {
         gateway.cluster().addTopic("compacted", 1);
         set("compacted", "cleanup.policy", "compact");
         assertThat(http.post("/topics/compacted/records", "x").statusCode()).isEqualTo(422);
@@ -451,7 +452,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void aTopicThatIsNotThereIsAProblem() throws Exception {
+    void anUnknownTopicIsAnError() throws Exception {
         var answer = http.post("/topics/nowhere/records", "x");
         assertThat(answer.statusCode()).isEqualTo(404);
         assertThat(answer.headers().firstValue("Content-Type"))
@@ -461,7 +462,7 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void aFullBufferIs503AtOnceAndSaysWhenToTryAgain() throws Exception {
+    void aFullBufferReturns503ImmediatelyWithRetryAfter() throws Exception {
         gateway.cluster().addTopic("full", 1);
         gateway.cluster().holdWrites();
         try {
@@ -481,9 +482,9 @@ class ProduceEndpointTest {
     }
 
     @Test
-    void aLostAnswerIsRetriedAndWrittenOnce() throws Exception {
+    void aLostResponseIsRetriedAndWrittenOnce() throws Exception {
         gateway.cluster().addTopic("retried", 1);
-        gateway.cluster().refuseNext(Rejection.NOT_LEADER_OR_FOLLOWER);
+        gateway.cluster().refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         var answer = http.post("/topics/retried/records", "once");
         assertThat(answer.statusCode()).isEqualTo(201);
         assertThat(gateway.cluster().batches(HttpProbe.partition("retried"))).hasSize(1);

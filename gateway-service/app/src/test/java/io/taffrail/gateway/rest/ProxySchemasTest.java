@@ -18,7 +18,7 @@ class ProxySchemasTest {
     private static final String AVRO_V2 = "application/vnd.kafka.avro.v2+json";
     private static final String V3 = "/v3/clusters/memory-cluster-id/topics/";
 
-    /** As it stands in a JSON string. */
+    /** Escaped for use in a JSON string. */
     private static final String USER =
             "{\\\"type\\\":\\\"record\\\",\\\"name\\\":\\\"User\\\",\\\"namespace\\\":\\\"io.x\\\",\\\"fields\\\":[{\\\"name\\\":"
                     + "\\\"age\\\",\\\"type\\\":[\\\"null\\\",\\\"int\\\"]}]}";
@@ -42,7 +42,7 @@ class ProxySchemasTest {
     }
 
     @Test
-    void version2TakesTheSchemaAndThenItsIdAndGivesTaggedUnions() throws Exception {
+    void v2AcceptsASchemaOrItsIdAndReturnsTaggedUnions() throws Exception {
         gateway.cluster().addTopic("users", 1);
         var first =
                 v2(
@@ -86,7 +86,7 @@ class ProxySchemasTest {
     }
 
     @Test
-    void version2SaysWhatIsWrongWithConfluentsCodes() throws Exception {
+    void v2ReportsErrorsWithConfluentsCodes() throws Exception {
         gateway.cluster().addTopic("wrong", 1);
         String record = "\"records\":[{\"value\":{\"age\":null}}]}";
         String schema = "{\"value_schema\":\"" + USER + "\",";
@@ -109,7 +109,7 @@ class ProxySchemasTest {
     }
 
     @Test
-    void plainJsonOfVersion2IsEncodedByTheTopicsSchema() throws Exception {
+    void plainV2JsonIsEncodedWithTheTopicsSchema() throws Exception {
         gateway.cluster().addTopic("numbers", 1);
         gateway.addSchema("numbers-value", "\"int\"");
         var answer =
@@ -122,7 +122,7 @@ class ProxySchemasTest {
     }
 
     @Test
-    void version3NamesSchemasInEachWay() throws Exception {
+    void v3AcceptsEveryWayToSpecifyASchema() throws Exception {
         gateway.cluster().addTopic("three", 1);
         String data = "\"data\":{\"age\":1}}}";
         String schema = "\"type\":\"AVRO\",\"schema\":\"" + USER + "\",";

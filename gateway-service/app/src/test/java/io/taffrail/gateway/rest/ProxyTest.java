@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Transcripts of version 2 of the REST proxies, and errors that both versions have. */
+/** Transcripts of the v2 REST proxy API, and errors that v2 and v3 share. */
 class ProxyTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";
@@ -32,7 +32,7 @@ class ProxyTest {
     }
 
     @Test
-    void recordsInAnEnvelopeAreAnsweredWithTheirOffsets() throws Exception {
+    void recordsInAnEnvelopeReturnTheirOffsets() throws Exception {
         gateway.cluster().addTopic("v2", 1);
         var answer =
                 http.post(
@@ -50,7 +50,7 @@ class ProxyTest {
     }
 
     @Test
-    void binaryValuesComeBackAsTheyWent() throws Exception {
+    void binaryValuesRoundTrip() throws Exception {
         gateway.cluster().addTopic("binary", 1);
         http.post(
                 "/topics/binary",
@@ -63,7 +63,7 @@ class ProxyTest {
     }
 
     @Test
-    void aPartitionMayStandInThePath() throws Exception {
+    void thePathMaySpecifyAPartition() throws Exception {
         var answer =
                 http.post(
                         "/topics/proxied/partitions/1",
@@ -82,7 +82,7 @@ class ProxyTest {
     }
 
     @Test
-    void anyOtherBodyIsToldWhereToGo() throws Exception {
+    void anyOtherBodyIsRejectedWithTheCorrectEndpoint() throws Exception {
         for (String[] body :
                 new String[][] {
                     {"text/plain", "x", "415"},
@@ -96,7 +96,7 @@ class ProxyTest {
     }
 
     @Test
-    void aBodyThatIsNoJsonIsToldWhereItBreaks() throws Exception {
+    void invalidJsonIsReportedWithItsPosition() throws Exception {
         String body = "{\"records\": [\n  {\"value\": 1,}\n]}";
         var answer = http.post("/topics/proxied", body, "Content-Type", JSON_V2);
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -104,7 +104,7 @@ class ProxyTest {
     }
 
     @Test
-    void aRecordThatCannotBeReadIs422() throws Exception {
+    void anInvalidRecordIs422() throws Exception {
         for (String record :
                 new String[] {
                     "1", "{\"value\":1,\"partition\":\"x\"}", "{\"key\":1,\"valeu\":1}"
@@ -142,7 +142,7 @@ class ProxyTest {
     }
 
     @Test
-    void errorsAreInVersionTwosOwnFormOrAsWhoAsksWants() throws Exception {
+    void errorsUseTheV2FormatUnlessTheClientRequestsAnother() throws Exception {
         var own = http.get("/topics/nowhere", "Accept", "application/vnd.kafka.v2+json");
         assertThat(own.headers().firstValue("Content-Type"))
                 .hasValue("application/vnd.kafka.v2+json");
@@ -154,7 +154,7 @@ class ProxyTest {
     }
 
     @Test
-    void whatIsNotThereOrNotAllowedIsAProblem() throws Exception {
+    void unknownPathsAndMethodsAreErrors() throws Exception {
         assertThat(http.get("/topics/proxied/what").statusCode()).isEqualTo(404);
         var answer = http.post("/topics", "x");
         assertThat(answer.statusCode()).isEqualTo(405);
@@ -162,7 +162,7 @@ class ProxyTest {
     }
 
     @Test
-    void aClusterThatIsNotKnownYetIsNotAnEmptyOne() throws Exception {
+    void anUnknownClusterStateIsNotReportedAsEmpty() throws Exception {
         gateway.cluster().hide(true);
         try {
             for (String path :
@@ -190,7 +190,7 @@ class ProxyTest {
     }
 
     @Test
-    void whatNoPathOrMethodTakesIsRefusedInTheFormOfItsApi() throws Exception {
+    void anUnmatchedRequestIsRejectedInItsApisFormat() throws Exception {
         var path = http.get(CLUSTER + "/nothing");
         assertThat(path.statusCode()).isEqualTo(404);
         assertThat(path.body())

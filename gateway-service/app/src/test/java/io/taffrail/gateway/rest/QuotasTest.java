@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Kafka's quotas hold for HTTP clients too, by user and by client id. */
+/** Kafka's quotas also apply to HTTP clients, by user and by client id. */
 class QuotasTest {
 
     private static final String RECORDS = "/topics/orders/records";
@@ -61,7 +61,7 @@ class QuotasTest {
     }
 
     @Test
-    void aUserWhoHasWrittenTooMuchIsToldWhenToComeAgain() throws Exception {
+    void aUserOverTheProduceQuotaGetsRetryAfter() throws Exception {
         limit(new QuotaEntity("slow", null, null), "producer_byte_rate", 100);
 
         assertThat(post("slow", "any").statusCode()).isEqualTo(201);
@@ -71,7 +71,7 @@ class QuotasTest {
     }
 
     @Test
-    void aClientIdHasAQuotaOfItsOwn() throws Exception {
+    void aClientIdHasItsOwnQuota() throws Exception {
         limit(new QuotaEntity(null, "importer", null), "producer_byte_rate", 100);
 
         assertThat(post("free", "importer").statusCode()).isEqualTo(201);
@@ -81,7 +81,7 @@ class QuotasTest {
     }
 
     @Test
-    void pagesOfRecordsCountToo() throws Exception {
+    void pagesOfRecordsCountTowardsTheQuota() throws Exception {
         limit(new QuotaEntity(null, "reader", null), "consumer_byte_rate", 10);
         String[] headers = {
             "Authorization", SecuredGateway.basic("free"), "Kafka-Client-Id", "reader"
@@ -94,7 +94,7 @@ class QuotasTest {
     }
 
     @Test
-    void aClientThatKeepsThreadsBusyIsToldWhenToComeAgain() throws Exception {
+    void aClientOverTheRequestTimeQuotaGetsRetryAfter() throws Exception {
         limit(new QuotaEntity(null, "busy", null), "request_percentage", 0.01);
 
         await().atMost(Duration.ofSeconds(60))

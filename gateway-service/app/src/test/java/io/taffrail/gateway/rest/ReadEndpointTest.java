@@ -35,7 +35,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void aPageSaysWhereToGoOn() throws Exception {
+    void aPageIncludesTheNextPosition() throws Exception {
         addTopic("pages", 3);
         var first = http.get("/topics/pages/records?from=earliest&limit=2");
         assertThat(first.statusCode()).isEqualTo(200);
@@ -95,7 +95,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void aPageHasOnlyWhatPassesItsFilterAndGoesOnBehindWhatItRead() throws Exception {
+    void aFilteredPageContinuesAfterTheLastScannedRecord() throws Exception {
         addTopic("searched", 0);
         for (String value : List.of("a", "b", "b", "a", "b")) {
             post("searched", "{\"v\":\"" + value + "\"}");
@@ -140,7 +140,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void aTopicOrPartitionThatIsNotThereIsAProblem() throws Exception {
+    void anUnknownTopicOrPartitionIsAnError() throws Exception {
         addTopic("there", 0);
         for (String path :
                 new String[] {
@@ -157,7 +157,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void linesKeepComing() throws Exception {
+    void aLineStreamDeliversNewRecords() throws Exception {
         addTopic("lines", 1);
         try (var lines =
                 open("/topics/lines/records?from=earliest", "Accept", "application/x-ndjson")) {
@@ -181,7 +181,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void anEventStreamGoesOnBehindTheLastEventThatWasSeen() throws Exception {
+    void anEventStreamResumesAfterTheLastEventId() throws Exception {
         addTopic("events", 3);
         try (var events = open("/topics/events/sse", "Last-Event-ID", "events:0=1")) {
             assertThat(events.readLine()).isEqualTo("retry: 2000");
@@ -204,7 +204,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void anEventStreamSaysWhenItsPositionIsGone() throws Exception {
+    void anEventStreamReportsADeletedPosition() throws Exception {
         addTopic("gone", 4);
         gateway.cluster().deleteRecordsBefore(HttpProbe.partition("gone"), 3);
         try (var events = open("/topics/gone/sse?last_event_id=gone:0=1")) {
@@ -215,7 +215,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void aFilterLetsOnlyItsRecordsPass() throws Exception {
+    void aFilterReturnsOnlyMatchingRecords() throws Exception {
         addTopic("filtered", 0);
         post("filtered", "{\"a\":{\"b\":1}}");
         post("filtered", "{\"a\":{\"b\":2}}");
@@ -230,7 +230,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void whatCannotBeReadOfAPositionIsABadRequest() throws Exception {
+    void anInvalidPositionIsABadRequest() throws Exception {
         addTopic("positions", 0);
         assertThat(http.get("/topics/positions/records?from=soon").statusCode()).isEqualTo(400);
         assertThat(http.get("/topics/positions/records?limit=0").statusCode()).isEqualTo(400);
@@ -239,7 +239,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void aPageFromElsewhereNeitherWritesNorReads() throws Exception {
+    void aCrossOriginPageCanNeitherWriteNorRead() throws Exception {
         addTopic("private", 1);
         String[] page = {"Origin", "http://page.example", "Content-Type", "text/plain"};
         var refused = http.post("/topics/private/records", "x", page);
@@ -252,7 +252,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void whatAProxyGarblesIsRefusedBeforeAnythingIsWritten() throws Exception {
+    void invalidProxyHeadersAreRejectedBeforeAnythingIsWritten() throws Exception {
         addTopic("garbled", 1);
         for (String header : List.of("X-Forwarded-Prefix", "X-Forwarded-Port")) {
             var refused = http.post("/topics/garbled/records", "x", header, "a b");
@@ -263,7 +263,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void aPageThatIsAllowedMayReadWhatItIsAnswered() throws Exception {
+    void aPageOfAnAllowedOriginCanReadResponses() throws Exception {
         addTopic("shared", 1);
         String page = "https://app.example.com";
         for (String door : List.of("/topics/shared/records", "/v3/clusters", "/consumers/g")) {
@@ -290,7 +290,7 @@ class ReadEndpointTest {
     }
 
     @Test
-    void optionsTellsTheMethodsAlsoToPagesThatMayNotUseThem() throws Exception {
+    void optionsListsTheMethodsEvenForOriginsThatAreNotAllowed() throws Exception {
         addTopic("optional", 0);
         for (String door : List.of("/topics/optional/records", "/v3/clusters")) {
             var answer =
@@ -316,7 +316,7 @@ class ReadEndpointTest {
         return new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8));
     }
 
-    /** The next line that begins so. */
+    /** The next line with the prefix. */
     private static String next(BufferedReader lines, String start) throws IOException {
         String line = lines.readLine();
         while (line != null && !line.startsWith(start)) {

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Topics with schemas: every door takes and shows JSON, and the log has records of the schema. */
+/**
+ * For topics with schemas, every API accepts and returns JSON, and the log stores encoded records.
+ */
 class SchemaDoorTest {
 
     private static final String ORDER =
@@ -59,7 +61,7 @@ class SchemaDoorTest {
     }
 
     @Test
-    void jsonIsStoredAsItsSchemaSaysAndReadAsJson() throws Exception {
+    void jsonIsEncodedWithItsSchemaAndReadAsJson() throws Exception {
         int id = addTopic("orders");
         assertThat(http.post("/topics/orders/records", "{\"orderId\":1}").statusCode())
                 .isEqualTo(201);
@@ -77,7 +79,7 @@ class SchemaDoorTest {
     }
 
     @Test
-    void aRecordThatDoesNotFitIsToldWhereAndNotStored() throws Exception {
+    void aSchemaViolationIsReportedWithItsPathAndNotStored() throws Exception {
         addTopic("strict");
         var answer = http.post("/topics/strict/records", "{\"orderId\":\"x\"}");
         assertThat(answer.statusCode()).isEqualTo(422);
@@ -107,7 +109,7 @@ class SchemaDoorTest {
                     JSON | {"type":"object","properties":{"orderId":{"type":"integer"}}}
                     PROTOBUF | syntax = "proto3"; message Order { int32 orderId = 1; }
                     """)
-    void allLanguagesOfSchemasAreSpoken(SchemaType type, String schema) throws Exception {
+    void allSchemaTypesAreSupported(SchemaType type, String schema) throws Exception {
         String topic = "in-" + type;
         gateway.cluster().addTopic(topic, 1);
         int id = gateway.addSchema(topic + "-value", type, schema);
@@ -121,7 +123,7 @@ class SchemaDoorTest {
     }
 
     @Test
-    void whatASerializerWroteIsStoredAsItIs() throws Exception {
+    void serializerOutputIsStoredUnchanged() throws Exception {
         int id = addTopic("serialized");
         byte[] record = {0, 0, 0, 0, (byte) id, 84, 0};
         assertThat(http.post("/topics/serialized/records", record).statusCode()).isEqualTo(201);
@@ -134,7 +136,7 @@ class SchemaDoorTest {
     }
 
     @Test
-    void aByteOrderMarkIsNoPartOfTheRecord() throws Exception {
+    void aByteOrderMarkIsNotPartOfTheRecord() throws Exception {
         addTopic("marked");
         assertThat(http.post("/topics/marked/records", "\ufeff{\"orderId\":1}").statusCode())
                 .isEqualTo(201);
@@ -211,7 +213,7 @@ class SchemaDoorTest {
     }
 
     @Test
-    void conditionsLookAtTheJson() throws Exception {
+    void conditionsMatchTheDecodedJson() throws Exception {
         addTopic("searched");
         String lines = "{\"orderId\":5,\"note\":\"Zoë\"}\n{\"orderId\":70}\n";
         http.post("/topics/searched/records", lines, "Content-Type", LINES);
@@ -243,7 +245,7 @@ class SchemaDoorTest {
     }
 
     @Test
-    void socketsSpeakJson() throws Exception {
+    void socketsAcceptAndReturnJson() throws Exception {
         addTopic("spoken");
         try (var probe = SocketProbe.open(gateway, "/topics/spoken/produce")) {
             probe.say("{\"orderId\":1}");
@@ -257,7 +259,7 @@ class SchemaDoorTest {
     }
 
     @Test
-    void theDataOfAnEventHasTheSchema() throws Exception {
+    void theDataOfAnEventIsEncodedWithTheSchema() throws Exception {
         int id = addTopic("events");
         var sent =
                 http.post(

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Who may write to a topic may register its schemas with a record, and those of no other topic. */
+/**
+ * A user who may write to a topic may register its schemas with a record, but not those of other
+ * topics.
+ */
 class SchemaRightsTest {
 
     private static final String ORDERS = "/v3/clusters/memory-cluster-id/topics/orders/records";

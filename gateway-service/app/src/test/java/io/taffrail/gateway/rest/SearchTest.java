@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.gateway.app.MemoryGateway;
 import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -48,7 +48,7 @@ class SearchTest {
     }
 
     @Test
-    void aPageSaysWhatWasSearchedAndWhereToGoOn() throws Exception {
+    void aPageReportsTheSearchedRangeAndTheNextPosition() throws Exception {
         fill("pages", 2, 10);
         String path = "/topics/pages/records?search=/n%3E6&search=order";
         String page = http.get(path).body();
@@ -73,7 +73,7 @@ class SearchTest {
     }
 
     @Test
-    void eventsTellRecordsProgressAndTheEnd() throws Exception {
+    void eventsReportRecordsProgressAndTheEnd() throws Exception {
         fill("events", 1, 5);
         String answer = http.get("/topics/events/sse?search=/n%3E=3").body();
         assertThat(answer)
@@ -102,7 +102,7 @@ class SearchTest {
     }
 
     @Test
-    void aStreamWithAnEndEndsThere() throws Exception {
+    void aStreamStopsAtItsEndPosition() throws Exception {
         fill("ranges", 1, 6);
         String path = "/topics/ranges/records?to=ranges:0=4";
         assertThat(http.get(path + "&from=ranges:0=1", "Accept", LINES).body().lines()).hasSize(3);
@@ -121,7 +121,7 @@ class SearchTest {
     }
 
     @Test
-    void whatIsNoConditionIsRefusedWithWhatWasMeant() throws Exception {
+    void anInvalidConditionIsRejectedWithASuggestion() throws Exception {
         fill("refused", 1, 1);
         for (String parameter : List.of("search", "filter")) {
             var answer = http.get("/topics/refused/records?" + parameter + "=total%3D5");
@@ -132,10 +132,10 @@ class SearchTest {
     }
 
     @Test
-    void aKeyIsSearchedOnlyWhereClientsSendIt() throws Exception {
+    void aKeyIsSearchedOnlyInThePartitionsThatItHashesTo() throws Exception {
         gateway.cluster().addTopic("keys", 24);
         http.post("/topics/keys/records", "a", "Kafka-Key", "hejsan");
-        // The first partition of all, to which only the sender can have sent it.
+        // Partition 0, which the key can reach only by an explicit choice.
         http.post("/topics/keys/records?partition=0", "b", "Kafka-Key", "hejsan");
         gateway.history()
                 .add(
@@ -162,7 +162,7 @@ class SearchTest {
     }
 
     @Test
-    void aPageByTimeMergesPartitionsAndGoesOnWithoutLossOrRepetition() throws Exception {
+    void aPageByTimeMergesPartitionsAndContinuesWithoutLossOrDuplicates() throws Exception {
         gateway.cluster().addTopic("times", 3);
         int[] partitions = {2, 0, 1, 1, 0, 2, 2, 0};
         for (int i = 0; i < partitions.length; i++) {
@@ -188,7 +188,7 @@ class SearchTest {
     }
 
     @Test
-    void oneRecordHasAnAddress() throws Exception {
+    void aSingleRecordHasAUrl() throws Exception {
         fill("single", 1, 4);
         gateway.cluster().deleteRecordsBefore(HttpProbe.partition("single"), 2);
         String path = "/topics/single/partitions/0/records/";
@@ -204,7 +204,7 @@ class SearchTest {
     }
 
     @Test
-    void aLogWhoseBeginningIsGoneIsSearchedFromWhereItBegins() throws Exception {
+    void aSearchStartsAtTheLogStartOffset() throws Exception {
         fill("cut", 1, 5);
         gateway.cluster().deleteRecordsBefore(HttpProbe.partition("cut"), 3);
         assertThat(http.get("/topics/cut/records?search=order&from=cut:0=0").body())
@@ -212,7 +212,7 @@ class SearchTest {
     }
 
     @Test
-    void recordsThatAreNoTextTombstonesAndEmptyTopicsAreSearched() throws Exception {
+    void binaryRecordsTombstonesAndEmptyTopicsAreSearched() throws Exception {
         gateway.cluster().addTopic("odd", 1);
         String path = "/topics/odd/records";
         assertThat(http.get(path + "?search=x").body())
@@ -233,22 +233,22 @@ class SearchTest {
     }
 
     @Test
-    void aSearchWaitsForANewLeaderAndPassesOnWhatCannotBeHelped() throws Exception {
+    void aSearchWaitsForANewLeaderAndReportsPermanentErrors() throws Exception {
         fill("moving", 2, 6);
         String path = "/topics/moving/records?search=order";
         gateway.cluster()
-                .refuseNextFetches(Rejection.NOT_LEADER_OR_FOLLOWER, Rejection.KAFKA_STORAGE_ERROR);
+                .refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.KAFKA_STORAGE_ERROR);
         assertThat(http.get(path).body()).contains("\"found\":6,", "\"reason\":\"end\"");
 
-        gateway.cluster().refuseNextFetches(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+        gateway.cluster().refuseNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(http.get(path).statusCode()).isEqualTo(404);
-        gateway.cluster().refuseNextFetches(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+        gateway.cluster().refuseNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(http.get(path, "Accept", EVENTS).body())
                 .contains(
                         "event: error\ndata: {\"type\":\"error\",\"error\":{\"error_code\":40401,",
                         "\"retryable\":false},\"next\":\"moving:0=0,1=0\"}")
                 .doesNotContain("event: done");
-        gateway.cluster().refuseNextFetches(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+        gateway.cluster().refuseNextFetches(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThatThrownBy(() -> http.get(path, "Accept", LINES))
                 .as("lines without their end are not taken for the whole")
                 .isInstanceOf(IOException.class);
@@ -274,7 +274,7 @@ class SearchTest {
         } finally {
             gateway.cluster().releaseFetches();
         }
-        // One client reads its answer, and the others leave.
+        // One client reads its response, and the others disconnect.
         assertThat(new String(running.removeFirst().readAllBytes(), StandardCharsets.UTF_8))
                 .contains("\"found\":1,");
         for (InputStream answer : running) {
@@ -283,7 +283,7 @@ class SearchTest {
         await().until(() -> http.get(path).statusCode() == 200);
     }
 
-    /** Orders with the members {@code n} and {@code text}, spread over the partitions in turn. */
+    /** Writes orders with the fields {@code n} and {@code text} to the partitions, round-robin. */
     private static void fill(String topic, int partitions, int records)
             throws IOException, InterruptedException {
         gateway.cluster().addTopic(topic, partitions);

@@ -7,7 +7,7 @@ import io.taffrail.gateway.keys.Murmur2;
 import io.taffrail.gateway.link.Acks;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.ws.SocketProbe;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
 import io.taffrail.protocol.records.BatchWriter;
@@ -92,7 +92,7 @@ class TableDoorTest {
     }
 
     @Test
-    void aWriterThatHasNotSeenTheLastRecordIsToldOfIt() throws Exception {
+    void aWriteWithAStaleVersionIsRejectedWithTheCurrentOne() throws Exception {
         addTable("matched", 3);
         String first = tag(put("matched/table/a", "1", "If-None-Match", "*"));
         var again = put("matched/table/a", "2", "If-None-Match", "*");
@@ -112,7 +112,7 @@ class TableDoorTest {
     }
 
     @Test
-    void noStepIsLostWhenManyCountAtOnce() throws Exception {
+    void concurrentIncrementsLoseNoUpdate() throws Exception {
         addTable("counted", 1);
         put("counted/table/n", "0");
         int writers = 4;
@@ -145,7 +145,7 @@ class TableDoorTest {
     }
 
     @Test
-    void aWriteWhoseAnswerWasLostIsDoneOnce() throws Exception {
+    void aWriteWhoseResponseWasLostIsAppliedOnce() throws Exception {
         addTable("lost", 1);
         gateway.cluster().loseNextAnswers(2);
         assertThat(put("lost/table/a", "1", "If-None-Match", "*").statusCode()).isEqualTo(201);
@@ -154,7 +154,7 @@ class TableDoorTest {
     }
 
     @Test
-    void aBrokerThatKnowsNoConditionsIsToBeUpgraded() throws Exception {
+    void aBrokerWithoutConditionalWritesMustBeUpgraded() throws Exception {
         addTable("older", 1);
         gateway.cluster().beOlder(true);
         var answer = put("older/table/a", "1", "If-None-Match", "*");
@@ -164,17 +164,17 @@ class TableDoorTest {
     }
 
     @Test
-    void aReadWaitsForALeaderThatMoves() throws Exception {
+    void aReadWaitsThroughALeaderChange() throws Exception {
         addTable("moved", 1);
         put("moved/table/a", "1");
         gateway.cluster()
-                .refuseNextFetches(Rejection.NETWORK_EXCEPTION, Rejection.NOT_LEADER_OR_FOLLOWER);
+                .refuseNextFetches(ErrorCode.NETWORK_EXCEPTION, ErrorCode.NOT_LEADER_OR_FOLLOWER);
         assertThat(value("moved/table/a")).isEqualTo("1");
     }
 
-    /** As producers of different libraries leave it. */
+    /** Producers with different partitioners cause this. */
     @Test
-    void ofAKeyInSeveralPartitionsTheNewestRecordCounts() throws Exception {
+    void theNewestRecordWinsForAKeyInSeveralPartitions() throws Exception {
         addTable("spread", 3);
         write(new TopicPartition("spread", 0), "k".getBytes(), "old", 1_000);
         write(new TopicPartition("spread", 1), "k".getBytes(), "new", 2_000);
@@ -234,7 +234,7 @@ class TableDoorTest {
                         "Accept",
                         "application/x-ndjson");
 
-        // The listing is larger than the sockets buffer, so it waits until it is read.
+        // The listing is larger than the socket's buffer, so it blocks until it is read.
         try (var lines =
                 HttpProbe.CLIENT.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             var listing = lines.filter(line -> line.contains("\"key\":")).iterator();
@@ -293,7 +293,7 @@ class TableDoorTest {
     }
 
     @Test
-    void theBareValueHasATagOfItsOwn() throws Exception {
+    void theBareValueHasItsOwnETag() throws Exception {
         addTable("shown", 1);
         String ofRecord = tag(put("shown/table/row", "1"));
 
@@ -421,7 +421,7 @@ class TableDoorTest {
     }
 
     @Test
-    void aSocketBeginsWithTheTableAndGoesOnWithAllThatComes() throws Exception {
+    void aSocketSendsTheTableAndThenAllUpdates() throws Exception {
         addTable("followed", 1);
         for (String key : List.of("a", "b", "a", "c", "a")) {
             put("followed/table/" + key, "v");
@@ -438,7 +438,7 @@ class TableDoorTest {
     }
 
     @Test
-    void anEventStreamThatWasCutGoesOnWhereItWas() throws Exception {
+    void anInterruptedEventStreamResumesAtItsPosition() throws Exception {
         addTable("events", 1);
         for (String key : List.of("a", "b", "a")) {
             put("events/table/" + key, "v");
@@ -480,7 +480,7 @@ class TableDoorTest {
                 "/topics/plain/records?from=table | 400 | /table",
                 "/topics/nowhere/table/a | 404 | topic nowhere does not exist"
             })
-    void whatIsNoTableIsRefusedWithTheRemedy(String path, int status, String remedy)
+    void aTopicThatIsNotCompactedIsRejectedWithTheRemedy(String path, int status, String remedy)
             throws Exception {
         if (gateway.cluster().image().topic("plain") == null) {
             gateway.cluster().addTopic("plain", 1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code POST /transactions}, for users who may not do everything. */
+/** {@code POST /transactions}, for users with restricted permissions. */
 class TransactionDoorTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -49,7 +49,7 @@ class TransactionDoorTest {
     }
 
     @Test
-    void recordsAndOffsetsAreWrittenAsAWhole() throws Exception {
+    void recordsAndOffsetsAreWrittenAtomically() throws Exception {
         HttpResponse<String> answer =
                 post(
                         "root",
@@ -70,7 +70,7 @@ class TransactionDoorTest {
     }
 
     @Test
-    void allRightsAreAskedForBeforeAnythingIsWritten() throws Exception {
+    void allPermissionsAreCheckedBeforeAnythingIsWritten() throws Exception {
         int before = committed(ORDERS).size();
         HttpResponse<String> toOtherTopic =
                 post(
@@ -90,7 +90,7 @@ class TransactionDoorTest {
     }
 
     @Test
-    void aRecordThatIsRefusedIsNamed() throws Exception {
+    void theErrorIdentifiesTheRejectedRecord() throws Exception {
         int before = committed(ORDERS).size();
         HttpResponse<String> answer =
                 post(
@@ -104,7 +104,7 @@ class TransactionDoorTest {
     }
 
     @Test
-    void aBodyThatIsNoTransactionIsExplained() throws Exception {
+    void anInvalidBodyIsRejectedWithAnExplanation() throws Exception {
         Map<String, String> wrong =
                 Map.of(
                         "[1]", "not an object",
@@ -134,7 +134,7 @@ class TransactionDoorTest {
     }
 
     @Test
-    void aTransactionCanBeRepeatedByItsKey() throws Exception {
+    void aTransactionCanBeRetriedWithItsIdempotencyKey() throws Exception {
         String body =
                 "{\"records\":[{\"topic\":\"orders\",\"value\":1},{\"topic\":\"stock\",\"value\":2}]}";
         HttpResponse<String> first = post("root", body, "Idempotency-Key", "t1");

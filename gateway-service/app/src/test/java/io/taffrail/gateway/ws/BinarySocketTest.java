@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Transcripts of {@code bin.v1}: batches as they are stored, beside JSON for all else. */
+/**
+ * Transcripts of {@code bin.v1}, which sends batches as they are stored and everything else as
+ * JSON.
+ */
 class BinarySocketTest {
 
     private static final String BIN = "bin.v1.taffrail.io";
@@ -33,7 +36,7 @@ class BinarySocketTest {
         gateway.close();
     }
 
-    /** What a binary frame says. */
+    /** The content of a binary frame. */
     private record Frame(int number, String topic, int partition, List<BatchHeader> batches) {
 
         static Frame parse(ByteBuffer bytes) {
@@ -57,7 +60,7 @@ class BinarySocketTest {
     }
 
     @Test
-    void aSocketWithoutAFrameGetsStoredBatchesUnderNumber0() throws Exception {
+    void aSocketWithoutASubscribeFrameGetsStoredBatchesAsSubscription0() throws Exception {
         addTopic("plain", 3, 2);
         try (var probe = SocketProbe.open(gateway, "/topics/plain/ws?from=earliest", BIN)) {
             assertThat(probe.socket().getSubprotocol()).isEqualTo(BIN);
@@ -86,7 +89,7 @@ class BinarySocketTest {
     }
 
     @Test
-    void whoBeginsInTheMiddleOfABatchGetsTheWholeOfIt() throws Exception {
+    void aStartInTheMiddleOfABatchDeliversTheWholeBatch() throws Exception {
         addTopic("middle", 3, 5);
         try (var probe = SocketProbe.open(gateway, "/ws", BIN)) {
             probe.say(subscribe("s", "middle", ",\"from\":{\"offsets\":{\"middle\":{\"0\":5}}}"));
@@ -117,7 +120,8 @@ class BinarySocketTest {
         try (var probe = SocketProbe.open(gateway, "/ws", BIN)) {
             probe.say(subscribe("s", "credit", ",\"from\":\"earliest\",\"credit\":4"));
             probe.hear("subscribed");
-            // The first batch is within the credit, and one record of credit lets a second go.
+            // The first batch is within the credit, and one remaining record of credit allows a
+            // second.
             assertThat(Frame.parse(probe.hearBinary()).baseOffsets()).containsExactly(0L);
             assertThat(Frame.parse(probe.hearBinary()).baseOffsets()).containsExactly(3L);
             probe.hearsNothingMore();
@@ -141,7 +145,7 @@ class BinarySocketTest {
     }
 
     @Test
-    void theFirstOfTheOfferedIsTaken() {
+    void theFirstOfferedSubprotocolIsSelected() {
         addTopic("offers", 1);
         String path = "/topics/offers/ws";
         try (var binary = SocketProbe.open(gateway, path, BIN, JSON);

@@ -90,7 +90,7 @@ class FlowControlTest {
     }
 
     @Test
-    void anActiveClientWithABacklogOutlivesSilentOnes() throws Exception {
+    void anActiveClientWithABacklogOutlivesStalledOnes() throws Exception {
         Map<String, Object> settings =
                 Map.of("taffrail.gateway.ping", "1s", "taffrail.gateway.silence-max", "3s");
         try (var impatient = MemoryGateway.start(settings)) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A gateway that has as many connections as it takes refuses the next one and keeps the others. */
+/** A gateway at its connection limit rejects the next connection and keeps the others. */
 class FullGatewayTest {
 
     private static MemoryGateway gateway;
@@ -35,7 +35,7 @@ class FullGatewayTest {
     }
 
     @Test
-    void oneSocketMoreIsToldWhyAndWhenToComeBack() throws Exception {
+    void aSocketAboveTheLimitIsRejectedWithTheReasonAndRetryAfter() throws Exception {
         try (var first = SocketProbe.open(gateway, "/ws")) {
             first.hearsNothingMore();
             assertThat(head())
@@ -47,7 +47,7 @@ class FullGatewayTest {
     }
 
     @Test
-    void oneStreamMoreIsToldWhyAndWhenToComeBack() throws Exception {
+    void aStreamAboveTheLimitIsRejectedWithTheReasonAndRetryAfter() throws Exception {
         try (var http = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(gateway.uri("/topics/orders/sse")).build();
             var first = http.send(request, BodyHandlers.ofInputStream());

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Sockets as members of groups: what they hear, and what is committed for them. */
+/**
+ * WebSockets as group members: the frames that they receive, and the offsets that are committed for
+ * them.
+ */
 class GroupSocketTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -34,7 +37,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void aMemberHearsWhatItIsAssignedAndWhatItHeardIsCommitted() throws Exception {
+    void aMemberReceivesItsAssignmentAndItsRecordsAreCommitted() throws Exception {
         addTopic("auto", 1, 3);
         try (var probe = SocketProbe.open(gateway, "/topics/auto/ws?group=auto&from=earliest")) {
             assertThat(probe.hear("assigned"))
@@ -48,12 +51,12 @@ class GroupSocketTest {
     }
 
     @Test
-    void theNextMemberGoesOnWhereTheLastWasCommitted() throws Exception {
+    void theNextMemberResumesAtTheCommittedOffset() throws Exception {
         addTopic("relay", 1, 2);
         try (var first = SocketProbe.open(gateway, "/topics/relay/ws?group=relay&from=earliest")) {
             first.hear("record");
             first.hear("record");
-            // Of a client that hangs up at once nobody knows what it still heard.
+            // If a client disconnects immediately, it is unknown which records it received.
             awaitCommitted("relay", partition("relay", 0), 2);
         }
         post("relay", 0, "news");
@@ -63,7 +66,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void twoMembersShareThePartitionsAndAThirdPartyHearsOfNone() throws Exception {
+    void twoMembersShareThePartitionsWithoutOverlap() throws Exception {
         addTopic("shared", 2, 0);
         try (var one = SocketProbe.open(gateway, "/topics/shared/ws?group=shared&from=earliest")) {
             one.hear("assigned");
@@ -84,7 +87,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void aPartitionIsNotLetGoBeforeWhatWasReadOfItIsCommitted() throws Exception {
+    void aPartitionIsNotReleasedBeforeItsConsumedRecordsAreCommitted() throws Exception {
         addTopic("moved", 2, 2);
         post("moved", 1, "one");
         post("moved", 1, "two");
@@ -113,7 +116,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void withManualAcksOnlyWhatIsAcknowledgedIsCommitted() throws Exception {
+    void withManualAcksOnlyAcknowledgedRecordsAreCommitted() throws Exception {
         addTopic("manual", 1, 3);
         String path = "/topics/manual/ws?group=manual&ack=manual&from=earliest";
         try (var probe = SocketProbe.open(gateway, path)) {
@@ -133,7 +136,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void whatBelongsToAnotherCannotBeAcknowledged() throws Exception {
+    void anotherMembersPartitionCannotBeAcknowledged() throws Exception {
         addTopic("foreign", 1, 1);
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say(
@@ -148,7 +151,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void aMemberThatWasThrownOutComesBackWithoutAGap() throws Exception {
+    void aFencedMemberRejoinsWithoutAGap() throws Exception {
         addTopic("fenced", 1, 2);
         try (var probe =
                 SocketProbe.open(
@@ -179,7 +182,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void aGatewayThatStopsTakesItsMembersOutOfTheirGroups() throws Exception {
+    void aStoppingGatewayRemovesItsMembersFromTheirGroups() throws Exception {
         MemoryGateway stopping = MemoryGateway.start(Map.of());
         var groups = stopping.groups();
         stopping.cluster().addTopic("stopping", 1);
@@ -241,7 +244,7 @@ class GroupSocketTest {
     }
 
     @Test
-    void aLateFirstPongWithdrawsTheCommitOfUnconfirmedRecords() throws Exception {
+    void aLateFirstPongRevertsTheCommitOfUnconfirmedRecords() throws Exception {
         addTopic("late", 1, 40);
         try (var raw = RawSocket.open(gateway, "/topics/late/ws?group=late&from=earliest")) {
             awaitCommitted("late", partition("late", 0), 40);

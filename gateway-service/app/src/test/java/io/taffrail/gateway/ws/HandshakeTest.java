@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What is said in HTTP, before there is a socket. */
+/** The HTTP handshake of a WebSocket. */
 class HandshakeTest {
 
     private static MemoryGateway gateway;
@@ -28,7 +28,7 @@ class HandshakeTest {
     }
 
     @Test
-    void theKeyIsAnsweredAsInTheRfc() {
+    void theAcceptKeyMatchesTheRfc() {
         assertThat(Handshake.acceptKey("dGhlIHNhbXBsZSBub25jZQ=="))
                 .isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
     }
@@ -47,14 +47,14 @@ class HandshakeTest {
     }
 
     @Test
-    void ourOwnOriginAndAnAllowedOneAreWelcome() throws Exception {
+    void theSameOriginAndAnAllowedOriginAreAccepted() throws Exception {
         assertThat(head("/ws", "Origin: http://localhost:" + gateway.port()))
                 .startsWith("HTTP/1.1 101");
         assertThat(head("/ws", "Origin: https://app.example.com")).startsWith("HTTP/1.1 101");
     }
 
     @Test
-    void behindAProxyTheProxysNameIsOurOwn() throws Exception {
+    void behindAProxyTheProxysAddressIsTheSameOrigin() throws Exception {
         String page = "Origin: https://log.example.org";
         assertThat(head("/ws", page)).startsWith("HTTP/1.1 403");
         assertThat(head("/ws", page, "x-forwarded-host: log.example.org"))
@@ -62,7 +62,7 @@ class HandshakeTest {
     }
 
     @Test
-    void whoOffersOnlyUnknownSubprotocolsGets400() throws Exception {
+    void offeringOnlyUnknownSubprotocolsIs400() throws Exception {
         assertThat(head("/ws", "Sec-WebSocket-Protocol: mqtt, stomp"))
                 .startsWith("HTTP/1.1 400")
                 .contains("application/problem+json");
@@ -71,14 +71,14 @@ class HandshakeTest {
     }
 
     @Test
-    void whoOffersNoneIsNotToldOfAny() throws Exception {
+    void noSubprotocolIsSelectedIfNoneIsOffered() throws Exception {
         assertThat(head("/ws"))
                 .startsWith("HTTP/1.1 101")
                 .doesNotContainIgnoringCase("Sec-WebSocket-Protocol");
     }
 
     @Test
-    void aPlainRequestIsToldToUpgrade() throws Exception {
+    void aPlainRequestGetsUpgradeRequired() throws Exception {
         var http = java.net.http.HttpClient.newHttpClient();
         var request = java.net.http.HttpRequest.newBuilder(gateway.uri("/ws")).build();
         var answer = http.send(request, java.net.http.HttpResponse.BodyHandlers.ofString());

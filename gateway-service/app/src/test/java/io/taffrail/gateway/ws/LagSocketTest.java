@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Sockets that watch how far groups are behind. */
+/** WebSockets that watch consumer group lag. */
 class LagSocketTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -35,7 +35,7 @@ class LagSocketTest {
     }
 
     @Test
-    void theLagOfAGroupComesAtOnceAndWheneverItChanges() throws Exception {
+    void aGroupsLagIsSentImmediatelyAndOnEveryChange() throws Exception {
         topic("billing");
         gateway.groups()
                 .heartbeat(
@@ -71,7 +71,7 @@ class LagSocketTest {
     }
 
     @Test
-    void allGroupsAreWatchedAndOneThatGoesIsDead() throws Exception {
+    void allGroupsAreWatchedAndADeletedOneIsReportedAsDead() throws Exception {
         topic("all");
         gateway.groups().commit("all", "", -1, Map.of(at("all"), 0L));
         try (var probe = SocketProbe.open(gateway, "/ws")) {
@@ -96,7 +96,7 @@ class LagSocketTest {
     }
 
     @Test
-    void aGroupThatIsNotThereIsAnErrorAndTheNameIsFreeAgain() throws Exception {
+    void anUnknownGroupIsAnErrorAndFreesTheId() throws Exception {
         topic("late");
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say("{\"type\":\"lag\",\"id\":\"x\",\"group\":\"late\"}");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Frames that break a rule: what ends the socket, and what only ends the operation. */
+/** Invalid frames: which ones close the socket, and which only fail the operation. */
 class MalformedFramesTest {
 
     private static MemoryGateway gateway;
@@ -32,7 +32,7 @@ class MalformedFramesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hello", "{\"type\":", "[1]", "\"ping\"", "", "{\"type\":\"ping\"}x"})
-    void aTextFrameThatIsNoJsonObjectClosesWith4400(String frame) {
+    void aTextFrameThatIsNotAJsonObjectClosesWith4400(String frame) {
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say(frame);
             assertThat(probe.closeCode()).isEqualTo(CloseCode.MALFORMED);
@@ -66,7 +66,7 @@ class MalformedFramesTest {
                 "{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"orders\"],\"from\":{\"offset\":{}}}",
                 "{\"type\":\"produce\",\"id\":\"a\",\"topic\":\"orders\",\"records\":[{\"valeu\":1}]}",
             })
-    void anObjectThatIsNoCommandIsAnErrorFrameOnAnOpenSocket(String frame) throws Exception {
+    void anInvalidCommandGetsAnErrorFrameAndTheSocketStaysOpen(String frame) throws Exception {
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say(frame);
             assertThat(probe.hear()).contains("\"type\":\"error\"").contains("\"id\":\"a\"");
@@ -75,7 +75,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void whatStandsBehindTheFrameThatClosedTheSocketIsNotObeyed() throws Exception {
+    void framesAfterTheOneThatClosedTheSocketAreIgnored() throws Exception {
         byte[] first = RawSocket.text("no json");
         byte[] second =
                 RawSocket.text(
@@ -90,7 +90,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void onTheProduceDoorAnyTextIsAValue() throws Exception {
+    void onTheProduceEndpointAnyTextIsAValue() throws Exception {
         try (var probe = SocketProbe.open(gateway, "/topics/values/produce")) {
             probe.say("{\"type\":");
             assertThat(probe.hear()).contains("\"type\":\"produced\"").contains("\"offset\":");
@@ -98,7 +98,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void aBadEnvelopeIsAnErrorInItsTurn() throws Exception {
+    void anInvalidEnvelopeIsReportedInOrder() throws Exception {
         try (var probe = SocketProbe.open(gateway, "/topics/values/produce?envelope=1")) {
             gateway.cluster().holdWrites();
             probe.say("{\"value\":1}");
@@ -120,7 +120,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void aFrameAboveTheBoundClosesWith1009BeforeItIsSent() throws Exception {
+    void aFrameAboveTheLimitClosesWith1009BeforeItIsSent() throws Exception {
         try (var raw = RawSocket.open(gateway, "/ws")) {
             raw.send(RawSocket.header(0x81, 1025));
             assertThat(raw.closeCode()).isEqualTo(CloseCode.TOO_BIG);
@@ -128,7 +128,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void whoIsStillSendingHearsWhyTheSocketCloses() throws Exception {
+    void aClientThatIsStillSendingReceivesTheCloseReason() throws Exception {
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             var _ = probe.socket().sendText("x".repeat(8_000_000), true);
             assertThat(probe.closeCode()).isEqualTo(CloseCode.TOO_BIG);
@@ -143,7 +143,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void textThatIsNoUtf8ClosesWith1007() throws Exception {
+    void invalidUtf8ClosesWith1007() throws Exception {
         try (var raw = RawSocket.open(gateway, "/ws")) {
             raw.send(RawSocket.frame(0x81, new byte[] {'"', (byte) 0xc3, '"'}));
             assertThat(raw.closeCode()).isEqualTo(CloseCode.INVALID_UTF8);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Transcripts of {@code json.v1}: what a client says and what it hears. */
+/** Transcripts of {@code json.v1}: the frames that a client sends and receives. */
 class OperationsTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -33,7 +33,7 @@ class OperationsTest {
     }
 
     @Test
-    void aSocketOnATopicHearsItsRecordsWithoutAWord() throws Exception {
+    void aTopicSocketReceivesRecordsWithoutSubscribing() throws Exception {
         addTopic("silent", 2);
         try (var probe = SocketProbe.open(gateway, "/topics/silent/ws?from=earliest")) {
             assertThat(probe.hear())
@@ -47,7 +47,7 @@ class OperationsTest {
     }
 
     @Test
-    void aBatchIsAskedForInTheQuery() throws Exception {
+    void batchingIsRequestedInTheQuery() throws Exception {
         addTopic("batched", 3);
         try (var probe = SocketProbe.open(gateway, "/topics/batched/ws?from=earliest&batch=10")) {
             assertThat(probe.hear("records")).contains("\"resume\":\"batched:0=");
@@ -55,7 +55,7 @@ class OperationsTest {
     }
 
     @Test
-    void aSubscriptionIsAnsweredThenRecordsThenCaughtUp() throws Exception {
+    void aSubscriptionIsConfirmedThenGetsRecordsThenCaughtUp() throws Exception {
         addTopic("followed", 2);
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say(subscribe("followed", ",\"from\":\"earliest\""));
@@ -72,7 +72,7 @@ class OperationsTest {
     }
 
     @Test
-    void eventsStandInTheirPlace() throws Exception {
+    void recordFramesCanCarryCloudEvents() throws Exception {
         addTopic("evented", 1);
         String event = "\"offset\":0,\"event\":{\"specversion\":\"1.0\",\"id\":\"evented:0:0\",";
         try (var probe =
@@ -93,7 +93,7 @@ class OperationsTest {
     }
 
     @Test
-    void creditIsAHardBoundAndIsToppedUp() throws Exception {
+    void creditIsAHardLimitAndCanBeReplenished() throws Exception {
         addTopic("credit", 5);
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say(subscribe("credit", ",\"from\":\"earliest\",\"credit\":2"));
@@ -111,7 +111,7 @@ class OperationsTest {
     }
 
     @Test
-    void whatIsPausedIsSilentUntilItIsResumed() throws Exception {
+    void aPausedSubscriptionSendsNothingUntilItIsResumed() throws Exception {
         addTopic("paused", 0);
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say(subscribe("paused", ",\"from\":\"latest\""));
@@ -142,7 +142,7 @@ class OperationsTest {
     }
 
     @Test
-    void afterUnsubscribeItIsSilentAndTheIdIsFree() throws Exception {
+    void unsubscribeStopsRecordsAndFreesTheId() throws Exception {
         addTopic("ended", 1);
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             for (int round = 0; round < 20; round++) {
@@ -191,7 +191,7 @@ class OperationsTest {
     }
 
     @Test
-    void producingAnswersEachRecordInOrder() throws Exception {
+    void eachProducedRecordIsAcknowledgedInOrder() throws Exception {
         addTopic("written", 0);
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say(
@@ -207,7 +207,7 @@ class OperationsTest {
     }
 
     @Test
-    void withAcks0NoOffsetIsTold() throws Exception {
+    void withAcks0NoOffsetIsReturned() throws Exception {
         addTopic("unheard", 0);
         try (var probe = SocketProbe.open(gateway, "/ws");
                 var door = SocketProbe.open(gateway, "/topics/unheard/produce?acks=0")) {
@@ -222,7 +222,7 @@ class OperationsTest {
     }
 
     @Test
-    void aPingOfEitherKindIsAnswered() throws Exception {
+    void aPingOfEitherKindGetsAPong() throws Exception {
         try (var probe = SocketProbe.open(gateway, "/ws")) {
             probe.say("{\"type\":\"ping\",\"id\":\"9\"}");
             assertThat(probe.hear()).isEqualTo("{\"type\":\"pong\",\"id\":\"9\"}");
@@ -234,7 +234,7 @@ class OperationsTest {
     }
 
     @Test
-    void aPositionThatWasDeletedIsResetAndGoesOn() throws Exception {
+    void aDeletedPositionIsResetAndReadingContinues() throws Exception {
         addTopic("cut", 4);
         gateway.cluster().deleteRecordsBefore(new TopicPartition("cut", 0), 3);
         try (var probe = SocketProbe.open(gateway, "/ws")) {

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A client that sends the bytes of frames as the test made them, right or wrong. */
+/** A client that sends raw frame bytes, valid or not. */
 public final class RawSocket implements AutoCloseable {
 
     private static final int WAIT_MS = 10_000;
@@ -31,7 +31,7 @@ public final class RawSocket implements AutoCloseable {
         return raw;
     }
 
-    /** Sends the handshake and leaves its answer to be read by {@link #head}. */
+    /** Sends the handshake and leaves the response to be read by {@link #head}. */
     public static RawSocket connect(MemoryGateway gateway, String path, String... headers)
             throws IOException {
         var connection = new Socket("localhost", gateway.port());
@@ -50,7 +50,7 @@ public final class RawSocket implements AutoCloseable {
         return raw;
     }
 
-    /** The status line and headers of the answer. */
+    /** The status line and headers of the response. */
     public String head() throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
@@ -90,13 +90,13 @@ public final class RawSocket implements AutoCloseable {
         return header.toByteArray();
     }
 
-    /** The payload of the next frame, whose first byte must be that one. */
+    /** The payload of the next frame, whose first byte must equal the given one. */
     public byte[] read(int first) throws IOException {
         assertThat(in.readUnsignedByte()).isEqualTo(first);
         return payload();
     }
 
-    /** The same, after any pings. */
+    /** Like {@code read}, but skips pings. */
     public byte[] readSkippingPings(int first) throws IOException {
         int found = in.readUnsignedByte();
         for (; found == PING; found = in.readUnsignedByte()) {

@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A client that keeps what the server says until the test asks for it, frame by frame. */
+/** A client that queues the server's frames until the test reads them. */
 public final class SocketProbe implements WebSocket.Listener, AutoCloseable {
 
     private static final int WAIT_S = 10;
@@ -62,14 +62,14 @@ public final class SocketProbe implements WebSocket.Listener, AutoCloseable {
         socket().sendText(frame, true).join();
     }
 
-    /** The next text frame, which must come. */
+    /** The next text frame. Fails if none arrives. */
     public String hear() throws InterruptedException {
         String frame = texts.poll(WAIT_S, TimeUnit.SECONDS);
         assertThat(frame).as("a frame within %d s, unless closed: %s", WAIT_S, closed).isNotNull();
         return frame;
     }
 
-    /** The next text frame of that type; those before it are passed over. */
+    /** The next text frame of the type. Earlier frames are skipped. */
     public String hear(String type) throws InterruptedException {
         String frame = hear();
         while (!frame.contains("\"type\":\"" + type + "\"")) {
@@ -78,7 +78,7 @@ public final class SocketProbe implements WebSocket.Listener, AutoCloseable {
         return frame;
     }
 
-    /** Says ping and makes sure that nothing came before its answer. */
+    /** Sends a ping and asserts that no frame precedes its pong. */
     public void hearsNothingMore() throws InterruptedException {
         say("{\"type\":\"ping\",\"id\":\"fence\"}");
         assertThat(hear()).isEqualTo("{\"type\":\"pong\",\"id\":\"fence\"}");

@@ -10,7 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each command that names a topic or a group, without credentials, without the right and with it.
+ * Tests each command that names a topic or group without credentials, without the permission, and
+ * with it.
  */
 class SocketRightsTest {
 
@@ -37,7 +38,7 @@ class SocketRightsTest {
                 "'type':'produce','topic':'created-by-use','records':[{'value':1}]",
                 "'type':'lag','group':'readers'"
             })
-    void everyCommandAsksForItsRight(String command) throws Exception {
+    void everyCommandRequiresItsPermission(String command) throws Exception {
         String frame = "{'id':'a',%s}".formatted(command).replace('\'', '"');
         try (SocketProbe stranger = SocketProbe.open(secured.gateway(), "/ws");
                 SocketProbe nobody = as("nobody");

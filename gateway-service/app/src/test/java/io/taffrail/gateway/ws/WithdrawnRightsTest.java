@@ -17,7 +17,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sockets and streams end with the right or the password by which they were opened. */
+/**
+ * Sockets and streams close when the permission or password that they were opened with is revoked.
+ */
 class WithdrawnRightsTest {
 
     private static final int FORBIDDEN = 4403;
@@ -52,7 +54,7 @@ class WithdrawnRightsTest {
     }
 
     @Test
-    void theSocketOfATopicClosesWithTheRightToRead() {
+    void aTopicSocketClosesWhenReadPermissionIsRevoked() {
         try (SocketProbe probe = open("/topics/orders/ws")) {
             withdraw();
 
@@ -76,7 +78,7 @@ class WithdrawnRightsTest {
     }
 
     @Test
-    void whoMayNotReadCannotSubscribe() throws Exception {
+    void subscribingRequiresReadPermission() throws Exception {
         withdraw();
         try (SocketProbe probe = open("/ws")) {
             probe.say("{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"orders\"]}");
@@ -95,7 +97,7 @@ class WithdrawnRightsTest {
     }
 
     @Test
-    void aStreamOfEventsEndsWithTheRight() throws Exception {
+    void anEventStreamEndsWhenItsPermissionIsRevoked() throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
             var request =
                     HttpRequest.newBuilder(secured.gateway().uri("/topics/orders/sse"))

@@ -14,43 +14,42 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users and what they may do. A change is done when the controllers have agreed on it; the metadata
- * of each node has it a moment later.
+ * Manages users, credentials, ACLs and quotas. A change completes when the controllers have
+ * committed it; each node's metadata shows it shortly afterwards.
  */
 public interface AccessAdmin {
 
-    /** The ACLs that the filter selects; refused with SECURITY_DISABLED without an authorizer. */
+    /** The ACLs that match the filter. Fails with SECURITY_DISABLED if there is no authorizer. */
     CompletableFuture<Answer<List<Acl>>> acls(AclFilter filter);
 
     /**
-     * Adds ACLs; those that are there already stay as they are. Refused for the first that cannot
-     * be added, and then the others have been.
+     * Adds ACLs, and leaves existing ones unchanged. If some cannot be added, the others still are,
+     * and the first error is returned.
      */
     CompletableFuture<Answer<Done>> addAcls(List<Acl> acls);
 
     /**
-     * Removes all ACLs that the filter selects.
-     *
-     * @return those that are gone
+     * Removes all ACLs that match the filter.
+     * @return the removed ACLs
      */
     CompletableFuture<Answer<List<Acl>>> removeAcls(AclFilter filter);
 
-    /** Who has a password, by name. */
+    /** The users that have a password, ordered by name. */
     CompletableFuture<Answer<List<User>>> users();
 
-    /** Gives a user a password, who needs not have had one, for every mechanism of SCRAM. */
+    /** Sets or replaces a user's password for every SCRAM mechanism. */
     CompletableFuture<Answer<Done>> setPassword(String user, String password);
 
-    /** Refused with RESOURCE_NOT_FOUND for a user who has none. */
+    /** Fails with RESOURCE_NOT_FOUND if the user has no password. */
     CompletableFuture<Answer<Done>> deletePassword(String user);
 
     /** All quotas, with their values under Kafka's names. */
     CompletableFuture<Answer<Map<QuotaEntity, Map<String, Double>>>> quotas();
 
     /**
-     * Sets some quotas, and leaves the others.
-     *
-     * @param values under Kafka's names, such as {@code producer_byte_rate}; null takes one away
+     * Sets the given quotas and leaves the others unchanged.
+     * @param values by Kafka's names, such as {@code producer_byte_rate}; a null value removes the
+     * quota
      */
     CompletableFuture<Answer<Done>> setQuotas(
             QuotaEntity entity, Map<String, @Nullable Double> values, boolean validateOnly);
@@ -60,7 +59,7 @@ public interface AccessAdmin {
         return setQuotas(entity, values, false);
     }
 
-    /** The API keys of a user, or of all; without their secrets, which no one has. */
+    /** The API keys of one user, or of all users. Secrets are not stored, and so not included. */
     CompletableFuture<Answer<List<ApiKey>>> keys(@Nullable String user);
 
     /**
@@ -73,14 +72,15 @@ public interface AccessAdmin {
     CompletableFuture<Answer<KeyText>> createKey(
             String user, long expiresMs, String label, Origin origin);
 
-    /** Only for a caller whom the gateway has authorized itself, and given unlimited access. */
+    /** Only for a caller that the gateway has already authorized and given unlimited access. */
     CompletableFuture<Answer<Done>> change(AccessChange change);
 
-    /** Withdraws a key; refused with RESOURCE_NOT_FOUND when there is none of that id. */
+    /** Revokes a key. Fails with RESOURCE_NOT_FOUND if no key has that id. */
     CompletableFuture<Answer<Done>> deleteKey(String id);
 
     /**
-     * @param mechanisms by which the user can sign in, such as {@code SCRAM-SHA-256}
+     * @param mechanisms the mechanisms that the user can authenticate with, such as {@code
+     * SCRAM-SHA-256}
      */
     record User(String name, List<String> mechanisms) {
         public User {

@@ -5,12 +5,12 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.AccessChange;
 import io.taffrail.kernel.access.AccessImage;
 import io.taffrail.kernel.access.Caller;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.RulesLevels;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** Records changes of credentials and groups, for callers whom the gateway has authorized. */
+/** Records changes to credentials and user groups, for callers that the gateway has authorized. */
 public final class Accounts {
 
     private static final int SHOWN_MS = 10_000;
@@ -31,7 +31,7 @@ public final class Accounts {
         return metadata.image().featureLevel(RulesLevels.FEATURE) >= RulesLevels.ACCOUNTS;
     }
 
-    /** Acts without a permission check. The history names the caller. */
+    /** Acts without a permission check. The history records the caller. */
     public AccessAdmin as(Caller caller) {
         return ports.accessAdmin(Access.toEverything(caller));
     }
@@ -40,7 +40,7 @@ public final class Accounts {
         if (!isSupported()) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.UNSUPPORTED_VERSION,
+                            ErrorCode.UNSUPPORTED_VERSION,
                             "this operation requires %s level %d: upgrade all nodes, then raise the level"
                                     .formatted(RulesLevels.FEATURE, RulesLevels.ACCOUNTS)));
         }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.link;
 
 import org.jspecify.annotations.Nullable;
 
-/** How many replicas must have a record before its producer hears of it. */
+/** How many replicas must have a record before it is acknowledged. */
 public enum Acks {
     NONE((short) 0),
     LEADER((short) 1),
@@ -14,7 +14,7 @@ public enum Acks {
         this.code = code;
     }
 
-    /** The number in a Produce request. */
+    /** The value in a Produce request. */
     public short code() {
         return code;
     }

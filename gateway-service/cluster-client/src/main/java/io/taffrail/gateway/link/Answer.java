@@ -1,20 +1,23 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** What another node said: a value, or a refusal. A future of one never fails by exception. */
+/**
+ * The result of a request to another node: a value or a rejection. A future of this type never
+ * completes exceptionally.
+ */
 public sealed interface Answer<T> {
 
-    /** The request was carried out. */
+    /** The request succeeded. */
     record Given<T>(T value) implements Answer<T> {}
 
-    /** The request was refused, or its outcome could not be learned. */
+    /** The request was rejected, or its outcome is unknown. */
     record Refused<T>(Rejected rejected) implements Answer<T> {}
 
     static <T> Answer<T> of(T value) {
@@ -25,7 +28,7 @@ public sealed interface Answer<T> {
         return new Refused<>(rejected);
     }
 
-    static <T> Answer<T> refused(Rejection reason, String message) {
+    static <T> Answer<T> refused(ErrorCode reason, String message) {
         return new Refused<>(new Rejected(reason, message));
     }
 

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.BrokerCounters;
 import io.taffrail.protocol.wire.BrokerStats;
@@ -14,28 +14,31 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks brokers what only they know: what they have counted, what is on their disks and in their
- * properties files. No log is opened for it.
+ * Queries brokers for their local state: counters, disk contents and properties files. These
+ * queries do not open any log.
  */
 public interface BrokerProbe {
 
     /**
-     * @param knownStamp of the answer before, or {@link BrokerCounters#NOTHING}; when nothing has
-     *     changed since, topics are not told again
-     * @param topic whose partitions are wanted too, or null
+     * @param knownStamp the stamp of the previous response, or {@link BrokerCounters#NOTHING};
+     * topics are omitted if nothing has changed since
+     * @param topic a topic whose partitions are also reported, or null
      */
     CompletableFuture<Answer<BrokerCounters>> counters(
             int brokerId, long knownStamp, @Nullable String topic);
 
-    /** The writes that the broker refuses now, and why. An older broker does not answer it. */
+    /**
+     * The writes that the broker currently rejects, and why. Older brokers do not support this
+     * request.
+     */
     default CompletableFuture<Answer<List<RefusedWrites>>> refusedWrites(int brokerId) {
         return CompletableFuture.completedFuture(Answer.of(List.of()));
     }
 
     /**
-     * How the broker compacts logs. An older broker does not answer it.
-     *
-     * @param topic whose logs are wanted; null for those that cannot be compacted now
+     * The broker's compaction status. Older brokers do not support this request.
+     * @param topic the topic whose logs to report; null for the logs that currently cannot be
+     * compacted
      */
     default CompletableFuture<Answer<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic) {
@@ -50,7 +53,7 @@ public interface BrokerProbe {
     default CompletableFuture<Answer<BrokerStats>> stats(int brokerId, boolean includesLogs) {
         return CompletableFuture.completedFuture(
                 Answer.refused(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "broker " + brokerId + " reports no statistics"));
     }
 
@@ -60,7 +63,7 @@ public interface BrokerProbe {
         return CompletableFuture.completedFuture(Answer.of(new StrayLogsResponse()));
     }
 
-    /** How far the partition's replicas are, by the leader that the metadata names now. */
+    /** The progress of the partition's replicas, as reported by its current leader. */
     CompletableFuture<Answer<PartitionStanding>> standing(TopicPartition partition);
 
     /** The sizes of the broker's logs, and its free space. */
@@ -68,12 +71,11 @@ public interface BrokerProbe {
 
     /**
      * What a broker stores in its online log directories.
-     *
-     * @param totalBytes of their file systems; 0 if all are offline
+     * @param totalBytes the size of their file systems; 0 if all are offline
      * @param logBytes a replica that is not listed has no log yet
      */
     record Storage(long totalBytes, long usableBytes, Map<TopicPartition, Long> logBytes) {}
 
-    /** Every setting of that broker, as it holds there. */
+    /** All settings of the broker, with their effective values. */
     CompletableFuture<Answer<List<BrokerSetting>>> settings(int brokerId);
 }

@@ -12,12 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting as a broker tells it. The broker may be of another build, so its name need not be in
- * our catalogue.
- *
- * @param isReadOnly whether it can be set in the broker's properties file only
- * @param candidates every place that has a value, the one that holds first; empty for a sensitive
- *     one, whose values stay with the broker
+ * A setting as a broker reports it. The broker may run another version, so the name may not be in
+ * this node's catalogue.
+ * @param isReadOnly whether it can be set only in the broker's properties file
+ * @param candidates every source that has a value, the effective one first; empty for a sensitive
+ * setting, whose values never leave the broker
  */
 public record BrokerSetting(
         String name, boolean isReadOnly, boolean isSensitive, List<Candidate> candidates) {
@@ -26,7 +25,7 @@ public record BrokerSetting(
         candidates = isSensitive ? List.of() : List.copyOf(candidates);
     }
 
-    /** Null for a sensitive one, or if a synonym's value is not a whole number in this unit. */
+    /** Null for a sensitive setting, or if a synonym's value is not a whole number in this unit. */
     public @Nullable String value() {
         return candidates.isEmpty()
                 ? null
@@ -39,8 +38,8 @@ public record BrokerSetting(
     }
 
     /**
-     * The same with what the image has of values that were given at run time. The broker may be
-     * some entries behind it, and a client that has changed a setting reads the change.
+     * Returns this setting with the dynamic values of the image. The broker's metadata may lag
+     * behind the image, and a client must be able to read its own change.
      */
     public BrokerSetting asOf(MetadataImage image, int brokerId) {
         if (isSensitive) {

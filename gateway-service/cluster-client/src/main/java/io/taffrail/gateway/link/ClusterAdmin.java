@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the controller to change the cluster. */
+/** Sends requests that change the cluster to the controller. */
 public interface ClusterAdmin {
 
     CompletableFuture<Answer<Done>> createTopic(NewTopic topic, boolean validateOnly);
 
-    /** Deletes the topic by its id, and so never a later topic with the same name. */
+    /** Deletes the topic by id, so that a later topic with the same name is never deleted. */
     CompletableFuture<Answer<Done>> deleteTopic(TopicImage topic, boolean validateOnly);
 
     /** Raises the number of partitions to {@code totalCount}. */
@@ -21,27 +21,29 @@ public interface ClusterAdmin {
     }
 
     /**
-     * @param validateOnly whether to say only if they could be added
+     * @param validateOnly whether to validate the request without adding partitions
      */
     CompletableFuture<Answer<Done>> createPartitions(
             String topic, int totalCount, boolean validateOnly);
 
-    /** Sets the given settings and leaves the others; a null value goes back to the default. */
+    /**
+     * Sets the given settings and leaves the others unchanged. A null value restores the default.
+     */
     default CompletableFuture<Answer<Done>> alterConfigs(
             ConfigResource resource, List<ConfigChange> changes) {
         return alterConfigs(resource, changes, false);
     }
 
     /**
-     * @param validateOnly whether to say only if the change could be made
+     * @param validateOnly whether to validate the change without applying it
      */
     CompletableFuture<Answer<Done>> alterConfigs(
             ConfigResource resource, List<ConfigChange> changes, boolean validateOnly);
 
-    /** A producer id that no other producer has. */
+    /** Allocates a unique producer id. */
     CompletableFuture<Answer<ProducerIdentity>> newProducerId();
 
-    /** A change was made. */
+    /** The change was applied. */
     record Done() {
         public static final Done DONE = new Done();
     }
@@ -61,9 +63,8 @@ public interface ClusterAdmin {
             Map<String, String> configs) {}
 
     /**
-     * One setting to change; null returns it to its default.
-     *
-     * @param isAppended whether the value is added to a list, atomically
+     * One setting to change; a null value restores its default.
+     * @param isAppended whether the value is appended to a list, atomically
      */
     record ConfigChange(String name, @Nullable String value, boolean isAppended) {
 
@@ -72,6 +73,6 @@ public interface ClusterAdmin {
         }
     }
 
-    /** An idempotent producer's name in the log. */
+    /** The id and epoch of an idempotent producer. */
     record ProducerIdentity(long id, short epoch) {}
 }

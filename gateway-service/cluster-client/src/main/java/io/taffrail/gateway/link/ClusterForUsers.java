@@ -3,12 +3,13 @@ package io.taffrail.gateway.link;
 import io.taffrail.kernel.access.Access;
 
 /**
- * The cluster as one of its users may use it. Each request passes the rules that the same Kafka API
- * has at a listener, before it leaves the gateway; what they refuse has Kafka's reason, such as
- * TOPIC_AUTHORIZATION_FAILED, and what the user may not see is missing. The history names the user.
+ * Cluster clients that act with a user's permissions. Before a request leaves the gateway, it is
+ * authorized by the rules that a listener applies to the same Kafka API. A denied request gets
+ * Kafka's error, such as TOPIC_AUTHORIZATION_FAILED, and resources that the user may not see are
+ * omitted. The history records the user.
  *
- * <p>Metadata, and records that the gateway reads and writes, are for the caller to check, with the
- * same {@link Access}.
+ * <p>The caller must authorize access to metadata, and to records that the gateway reads and
+ * writes, with the same {@link Access}.
  */
 public interface ClusterForUsers {
 

@@ -5,9 +5,9 @@ import io.taffrail.protocol.wire.HistoryQuery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks the controllers how the cluster became what it is. */
+/** Queries the controllers for the history of cluster changes. */
 public interface ClusterHistory {
 
-    /** The newest lines that fit, newest first. */
+    /** The most recent matching entries, newest first. */
     CompletableFuture<Answer<List<HistoryLine>>> lines(HistoryQuery query);
 }

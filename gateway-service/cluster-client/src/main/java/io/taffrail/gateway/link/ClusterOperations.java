@@ -7,15 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the controller for what operators need: the replicas and leaders of partitions, the nodes of
- * the cluster. Separate from {@link ClusterAdmin}, which the paths of records use too.
+ * Sends operator requests to the controller: partition replicas and leaders, and cluster
+ * membership. Separate from {@link ClusterAdmin}, which the produce and consume paths also use.
  */
 public interface ClusterOperations {
 
     /**
-     * Begins, replaces or cancels reassignments, each by itself.
-     *
-     * @param mayResize whether a partition may get more or fewer replicas than it has
+     * Starts, replaces or cancels reassignments, each independently.
+     * @param mayResize whether a partition's replication factor may change
      */
     CompletableFuture<Answer<List<Outcome>>> reassign(
             List<Move> moves, boolean mayResize, boolean validateOnly);
@@ -25,11 +24,10 @@ public interface ClusterOperations {
     }
 
     /**
-     * Elects leaders, for each partition by itself.
-     *
-     * @param unclean whether a replica that lacks acknowledged records may lead when there is no
-     *     leader; otherwise the first replica is to lead
-     * @param partitions which ones; null for all, of which only those are answered that needed one
+     * Elects leaders, for each partition independently.
+     * @param unclean true to let a replica that lacks acknowledged records lead a leaderless
+     * partition; false to elect the preferred replica
+     * @param partitions null for all, in which case only those that needed an election are reported
      */
     CompletableFuture<Answer<List<Outcome>>> electLeaders(
             boolean unclean, @Nullable List<TopicPartition> partitions, boolean validateOnly);
@@ -39,30 +37,28 @@ public interface ClusterOperations {
         return electLeaders(unclean, partitions, false);
     }
 
-    /** Forgets a node that will not come back. */
+    /** Unregisters a node that has been removed permanently. */
     CompletableFuture<Answer<Done>> unregister(int nodeId);
 
-    /** How the controllers' log stands. */
+    /** The status of the controller quorum. */
     CompletableFuture<Answer<Quorum>> describeQuorum();
 
     /**
-     * Another controller that votes; it must run and wait for that (KIP-853).
-     *
-     * @param host where it listens for the other controllers
+     * Adds a controller as a voter (KIP-853). It must already be running and waiting to be added.
+     * @param host the host of its listener for other controllers
      */
     CompletableFuture<Answer<Done>> addVoter(int id, String host, int port);
 
-    /** A controller that votes no more. */
+    /** Removes a controller from the voters. */
     CompletableFuture<Answer<Done>> removeVoter(int id);
 
     /**
-     * @param replicas the brokers that the partition is to have, the preferred leader first; null
-     *     to go back to those that it had
+     * @param replicas the target replicas, preferred leader first; null to cancel the reassignment
      */
     record Move(TopicPartition partition, @Nullable List<Integer> replicas) {}
 
     /**
-     * @param refused null when it was done
+     * @param refused null on success
      */
     record Outcome(TopicPartition partition, @Nullable Rejected refused) {}
 
@@ -96,12 +92,12 @@ public interface ClusterOperations {
     }
 
     /**
-     * @param host where it listens for the other controllers; null when it is alone and does not
-     * @param port its port there; null as the host is
+     * @param host the host of its listener for other controllers; null for a single controller that
+     * has no such listener
+     * @param port that listener's port; null if the host is null
      * @param lastIndex the last entry that it is known to have, or -1
-     * @param heardMs when the leader heard from it last, by the leader's clock; -1 when that is not
-     *     known
-     * @param caughtUpMs when it was last known to have everything, by the leader's clock, or -1
+     * @param heardMs when the leader last heard from it, by the leader's clock; -1 if unknown
+     * @param caughtUpMs when it was last known to be caught up, by the leader's clock, or -1
      */
     record Voter(
             int id,

@@ -1,6 +1,9 @@
 package io.taffrail.gateway.link;
 
-/** Who commits offsets of a group. The coordinator rejects a member whose partition has moved. */
+/**
+ * The client that commits a group's offsets. The coordinator rejects a member whose partition has
+ * moved.
+ */
 public record Committer(String group, String memberId, int memberEpoch) {
     /** A client that is not a member. */
     public static Committer outside(String group) {

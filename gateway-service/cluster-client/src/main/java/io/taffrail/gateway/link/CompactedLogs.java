@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** How far the logs of a compacted topic are compacted, as the leaders of its partitions say. */
+/** The compaction progress of a topic's logs, as reported by the partition leaders. */
 public final class CompactedLogs {
 
     private CompactedLogs() {}
 
     /**
-     * By partition; without those whose leader does not tell it. No broker is asked about a topic
-     * that is not compacted.
+     * Returns the progress by partition, omitting those whose leader does not report it. Sends no
+     * request if the topic is not compacted.
      */
     public static CompletableFuture<Map<Integer, Log>> of(
             BrokerProbe probe, TopicImage topic, EffectiveConfigs configs) {

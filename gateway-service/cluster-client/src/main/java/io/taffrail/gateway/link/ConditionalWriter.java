@@ -5,17 +5,16 @@ import io.taffrail.protocol.wire.AppendOutcome;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** Appends a batch if nothing newer stands against it, which the partition's leader decides. */
+/** Appends a batch only if a condition holds, which the partition leader checks. */
 public interface ConditionalWriter {
 
     /**
-     * Sends a batch to the leader that the metadata names now, and waits for all in-sync replicas.
-     *
-     * @param batch a finished batch of format 2; with one record where the condition is that of a
-     *     key; left as it was
+     * Sends a batch to the current leader, and waits for all in-sync replicas.
+     * @param batch a complete batch in format 2, with exactly one record for a key condition; not
+     * modified
      * @param timeoutMs how long the leader may wait for its followers
-     * @return refused with {@code UNSUPPORTED_VERSION} when the leader is of a build that does not
-     *     know conditions
+     * @return fails with {@code UNSUPPORTED_VERSION} if the leader's version does not support
+     * conditions
      */
     CompletableFuture<Answer<AppendOutcome>> appendIf(
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs);

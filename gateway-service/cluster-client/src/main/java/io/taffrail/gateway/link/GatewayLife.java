@@ -7,13 +7,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a gateway, from its registration on. Its requests carry it in their client id, which
- * Kafka's records of group members keep: so the coordinator of a group knows, also after a load,
- * which members are streams of which gateway, and that they ended with it.
- *
- * @param epoch of the registration: the index of the metadata log at which it was decided. It tells
- *     a life that is over from one that this node's image does not know yet; an id chosen by the
- *     process could not
+ * One incarnation of a gateway, which starts with its registration. The gateway's requests carry it
+ * in their client id, which Kafka's group member records store. A group coordinator therefore
+ * knows, even after a reload, which members are streams of which gateway, and that they ended with
+ * it.
+ * @param epoch the registration's index in the metadata log. Unlike an id chosen by the process, it
+ * distinguishes an incarnation that has ended from one that is not in this node's image yet
  */
 public record GatewayLife(int nodeId, long epoch) {
 
@@ -29,7 +28,7 @@ public record GatewayLife(int nodeId, long epoch) {
         return PREFIX + nodeId + "@" + epoch;
     }
 
-    /** Null for a client that is no gateway, or one that had not registered. */
+    /** Null if the client is not a gateway, or had not registered. */
     public static @Nullable GatewayLife of(String clientId) {
         Matcher matcher = CLIENT_ID.matcher(clientId);
         return matcher.matches()
@@ -39,16 +38,16 @@ public record GatewayLife(int nodeId, long epoch) {
     }
 
     /**
-     * Whether the cluster goes without it: fenced, unregistered, or registered again. Not when the
-     * image is older than the registration.
+     * Whether this incarnation is fenced, unregistered or replaced by a new registration. False if
+     * the image is older than the registration.
      */
     public boolean isOutside(MetadataImage image) {
         return image.appliedIndex() >= epoch && !isServing(image);
     }
 
     /**
-     * Whether it ended between the two images. One that has just registered is fenced until its
-     * first heartbeat, and that is no end.
+     * Whether this incarnation ended between the two images. A newly registered gateway is fenced
+     * until its first heartbeat, which does not count as ending.
      */
     public boolean endsBetween(MetadataImage before, MetadataImage now) {
         return isOutside(now) && (!isRegistered(now) || isServing(before));

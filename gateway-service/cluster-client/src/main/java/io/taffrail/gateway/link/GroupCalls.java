@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the coordinator of a consumer group, as one of its members (KIP-848). */
+/** Sends a member's requests to the coordinator of a consumer group (KIP-848). */
 public interface GroupCalls {
 
     /** The epoch of a member that is about to join. */
@@ -20,11 +20,10 @@ public interface GroupCalls {
     CompletableFuture<Answer<Beat>> heartbeat(Heartbeat heartbeat);
 
     /**
-     * Commits the offsets of the next records to read; all or none.
-     *
+     * Commits the offsets of the next records to read, atomically.
      * @param memberEpoch -1 for a client that is not a member
-     * @param notes what the client wants to find beside an offset; refused with
-     *     OFFSET_METADATA_TOO_LARGE above offset.metadata.max.bytes
+     * @param notes the client's metadata for each offset; fails with OFFSET_METADATA_TOO_LARGE
+     * above offset.metadata.max.bytes
      */
     CompletableFuture<Answer<Committed>> commit(
             String group,
@@ -34,10 +33,9 @@ public interface GroupCalls {
             Map<TopicPartition, String> notes);
 
     /**
-     * As above, and rejected when a topic has been recreated.
-     *
-     * @param topicIds of the topics that the offsets were read from; others are taken as they are
-     *     now
+     * As above, but rejected if a topic has been recreated.
+     * @param topicIds the ids of the topics that the offsets were read from; other topics use their
+     * current ids
      */
     default CompletableFuture<Answer<Committed>> commit(
             Committer by,
@@ -47,21 +45,20 @@ public interface GroupCalls {
         return commit(by.group(), by.memberId(), by.memberEpoch(), nextOffsets, notes);
     }
 
-    /** As above, without notes. */
+    /** As above, without offset metadata. */
     default CompletableFuture<Answer<Committed>> commit(
             String group, String memberId, int memberEpoch, Map<TopicPartition, Long> nextOffsets) {
         return commit(group, memberId, memberEpoch, nextOffsets, Map.of());
     }
 
-    /** What the group has committed; partitions of which it has nothing are left out. */
+    /** The group's committed offsets. Partitions without one are omitted. */
     CompletableFuture<Answer<Map<TopicPartition, Position>>> positions(
             String group, List<TopicPartition> partitions);
 
     /**
      * A committed position.
-     *
-     * @param offset of the next record to read
-     * @param note the client's own (Kafka's metadata), or empty
+     * @param offset the offset of the next record to read
+     * @param note the client's offset metadata, or empty
      */
     record Position(long offset, String note) {}
 
@@ -79,13 +76,12 @@ public interface GroupCalls {
     }
 
     /**
-     * A member's sign of life.
-     *
-     * @param memberId chosen by the member, for its whole life
-     * @param rebalanceTimeoutMs how long it may take to let partitions go
-     * @param topics what it reads
-     * @param owned what it reads now; null where all is as it said before. With it the member says
-     *     everything, and is told everything
+     * A member's heartbeat request.
+     * @param memberId chosen by the member, and constant for its lifetime
+     * @param rebalanceTimeoutMs how long it may take to revoke partitions
+     * @param topics its subscription
+     * @param owned the partitions that it owns; null if nothing has changed. If present, this is a
+     * full heartbeat, which gets a full response
      */
     record Heartbeat(
             String group,
@@ -96,11 +92,10 @@ public interface GroupCalls {
             @Nullable Set<TopicPartition> owned) {}
 
     /**
-     * The coordinator's answer.
-     *
-     * @param intervalMs when to send the next
-     * @param assigned what the member is to read, or null when that has not changed
-     * @param topicIds of the assigned topics
+     * The coordinator's heartbeat response.
+     * @param intervalMs when to send the next heartbeat
+     * @param assigned the member's assignment, or null if it is unchanged
+     * @param topicIds the ids of the assigned topics
      */
     record Beat(
             int memberEpoch,

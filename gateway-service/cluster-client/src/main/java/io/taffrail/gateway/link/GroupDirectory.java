@@ -10,71 +10,67 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the coordinators about groups, and deletes groups, without being a member. */
+/** Lists, describes and deletes groups at their coordinators, without being a member. */
 public interface GroupDirectory {
 
-    /**
-     * All groups except share groups; refused when one of the coordinators does not say which it
-     * has.
-     */
+    /** All groups except share groups. Fails if any coordinator does not return its list. */
     CompletableFuture<Answer<List<Listed>>> list();
 
-    /** One group; refused with GROUP_ID_NOT_FOUND when there is none of that name. */
+    /** Describes one group. Fails with GROUP_ID_NOT_FOUND if it does not exist. */
     CompletableFuture<Answer<Description>> describe(String group);
 
-    /** Everything that the group has committed. */
+    /** All committed offsets of the group. */
     CompletableFuture<Answer<Map<TopicPartition, Long>>> offsets(String group);
 
     /**
-     * Many groups and what they have committed, over the wire with a few requests to each
-     * coordinator; each refused as by {@link #describe}.
+     * Describes many groups and their committed offsets, with a few requests to each coordinator.
+     * Each result can fail as in {@link #describe}.
      */
     CompletableFuture<Map<String, Answer<Standing>>> standings(Collection<String> groups);
 
     /**
-     * How often groups have rebalanced lately, and why. Groups of a coordinator that does not
-     * answer are left out. Never fails.
+     * The number and causes of recent rebalances. Omits the groups of a coordinator that does not
+     * respond. Never fails.
      */
     default CompletableFuture<List<GroupRebalances>> rebalances() {
         return CompletableFuture.completedFuture(List.of());
     }
 
-    /** A group, its members and what it has committed. */
+    /** A group, its members and its committed offsets. */
     record Standing(Description description, Map<TopicPartition, Long> committed) {}
 
     /**
-     * Forgets a group and all that it committed; refused with NON_EMPTY_GROUP while a member is in
-     * it.
+     * Deletes a group and its committed offsets. Fails with NON_EMPTY_GROUP while it has members.
      */
     CompletableFuture<Answer<Forgotten>> delete(String group);
 
     /**
-     * Forgets what the group has committed in these partitions, all or as far as it came; refused
-     * with GROUP_SUBSCRIBED_TO_TOPIC while a member reads one of their topics.
+     * Deletes the group's committed offsets for these partitions; after an error, some may have
+     * been deleted. Fails with GROUP_SUBSCRIBED_TO_TOPIC while a member subscribes to one of their
+     * topics.
      */
     CompletableFuture<Answer<Forgotten>> forget(
             String group, Collection<TopicPartition> partitions);
 
-    /** It is gone. */
+    /** The deletion succeeded. */
     record Forgotten() {
         public static final Forgotten DONE = new Forgotten();
     }
 
     /**
      * A group in a list.
-     *
-     * @param state in Kafka's words, such as {@code Stable}
-     * @param type in Kafka's words: classic or consumer
-     * @param protocolType {@code consumer}, or empty for one that only commits offsets
+     * @param state Kafka's state name, such as {@code Stable}
+     * @param type Kafka's group type: classic or consumer
+     * @param protocolType {@code consumer}, or empty for a group that only commits offsets
      */
     record Listed(String group, String state, String type, String protocolType) {}
 
     /**
      * A group and its members.
-     *
-     * @param assignor the rule by which partitions are shared out; empty while there is none
-     * @param coordinator the node that answered, or -1
-     * @param epoch of a group of KIP-848; -1 for a classic one, whose generation is not told
+     * @param assignor the partition assignor; empty if none is selected
+     * @param coordinator the node that responded, or -1
+     * @param epoch the epoch of a KIP-848 group; -1 for a classic group, whose generation is not
+     * reported
      */
     record Description(
             String group,
@@ -103,10 +99,9 @@ public interface GroupDirectory {
     }
 
     /**
-     * A member.
-     *
-     * @param instanceId its static id (KIP-345), or null
-     * @param clientHost the address that it was heard from
+     * A group member.
+     * @param instanceId its static instance id (KIP-345), or null
+     * @param clientHost the address that it connected from
      */
     record Member(
             String id,

@@ -3,7 +3,7 @@ package io.taffrail.gateway.link;
 import io.taffrail.gateway.link.GroupCalls.Beat;
 import io.taffrail.gateway.link.GroupCalls.Heartbeat;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,9 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of a group (KIP-848): sends heartbeats, takes what it is assigned, and lets go of what
- * it is to let go before it says so, since another member begins there from then on. Owned by the
- * loop.
+ * A member of a consumer group (KIP-848). It sends heartbeats and reconciles its assignment. It
+ * finishes revoking a partition before acknowledging the revocation, because another member then
+ * starts reading it. Owned by the loop.
  */
 public final class GroupMember {
 
@@ -44,31 +44,31 @@ public final class GroupMember {
     private int rounds;
     private Loop.@Nullable Timer next;
 
-    /** Reads for this member; called on the loop, which must not be blocked. */
+    /** Receives assignment changes. Called on the loop, which must not be blocked. */
     public interface Listener {
 
-        /** These are to be read from now on. */
+        /** The listener must start reading these partitions. */
         void onAssigned(Set<TopicPartition> partitions);
 
         /** The coordinator has sent an empty assignment. */
         default void onUnassigned() {}
 
         /**
-         * These are to be let go: nothing of them may be delivered after the future completes, and
-         * what was delivered is committed.
+         * These partitions are being revoked. The listener must commit what it has delivered, and
+         * deliver nothing from them after the future completes.
          */
         CompletableFuture<?> onRevoked(Set<TopicPartition> partitions);
 
-        /** These belong to another member by now: too late to commit. */
+        /** These partitions may already belong to another member, so it is too late to commit. */
         void onLost(Set<TopicPartition> partitions);
 
-        /** The member cannot be one any more. */
+        /** The member has failed permanently. */
         void onFailed(Rejected why);
     }
 
     /**
-     * @param id unique, for the member's whole life
-     * @param loop takes the member's turns; shared with others
+     * @param id unique, and constant for the member's lifetime
+     * @param loop runs the member's tasks; shared with other members
      */
     public GroupMember(
             GroupCalls calls,
@@ -85,7 +85,7 @@ public final class GroupMember {
         this.listener = listener;
     }
 
-    /** Joins. Any thread. */
+    /** Joins the group. Any thread. */
     public void start() {
         loop.execute(this::beat);
     }
@@ -112,15 +112,14 @@ public final class GroupMember {
         return epoch;
     }
 
-    /** The id of an assigned topic, or null when the coordinator has not named it. */
+    /** The id of an assigned topic, or null if the coordinator has not reported it. */
     public @Nullable UUID topicId(String topic) {
         return topicIds.get(topic);
     }
 
     /**
-     * Leaves the group; the owner has committed before. Any thread.
-     *
-     * @return completes when the coordinator knows, or cannot be told
+     * Leaves the group. The owner must commit first. Any thread.
+     * @return completes when the coordinator has responded, or cannot be reached
      */
     public CompletableFuture<?> leave() {
         var left = new CompletableFuture<Void>();
@@ -135,7 +134,10 @@ public final class GroupMember {
         return left;
     }
 
-    /** Loses its partitions and leaves the group, and joins again after the future. On the loop. */
+    /**
+     * Gives up its partitions as lost, leaves the group, and rejoins when the future completes.
+     * Call it on the loop.
+     */
     public void suspendUntil(CompletableFuture<?> resumed) {
         if (isOver || isSuspended) {
             return;
@@ -196,8 +198,8 @@ public final class GroupMember {
         switch (answer) {
             case Answer.Given<Beat> given -> take(asked, given.value());
             case Answer.Refused<Beat> refused -> {
-                // An answer may have got lost, and with it an assignment that would not be told
-                // again: a member that says everything is told everything.
+                // A response may have been lost, and with it an assignment that is not sent again.
+                // A full heartbeat gets a full response.
                 hasNews = true;
                 refused(asked, refused.rejected());
             }
@@ -219,7 +221,8 @@ public final class GroupMember {
     }
 
     /**
-     * The partitions of a recreated topic are other partitions, although they have the same names.
+     * The partitions of a recreated topic are different partitions, although they have the same
+     * names.
      */
     private boolean loseRecreated(Map<String, UUID> assignedIds) {
         Set<TopicPartition> lost = new HashSet<>();
@@ -236,8 +239,9 @@ public final class GroupMember {
     }
 
     /**
-     * Whether this is what the member has just said that it has. A member that says everything is
-     * told everything, so without this the two would confirm each other without end.
+     * Whether the assignment equals the partitions that the member has just reported as owned. A
+     * full heartbeat gets a full response, so without this check the two would confirm each other
+     * forever.
      */
     private boolean isConfirmed(Heartbeat asked, Set<TopicPartition> assigned) {
         return asked.memberEpoch() != GroupCalls.JOINING
@@ -246,7 +250,7 @@ public final class GroupMember {
                 && assigned.equals(owned);
     }
 
-    /** Lets go first; what is new is taken once that is done. */
+    /** Revokes partitions first, and adds new ones once that is done. */
     private void reconcile() {
         Set<TopicPartition> wanted = target;
         if (wanted == null || isRevoking) {
@@ -264,7 +268,7 @@ public final class GroupMember {
         Set<TopicPartition> more = new HashSet<>(wanted);
         more.removeAll(owned);
         target = null;
-        // Also an assignment of nothing is to be confirmed.
+        // An empty assignment must also be acknowledged.
         hasNews = true;
         if (!more.isEmpty()) {
             owned.addAll(more);
@@ -293,7 +297,7 @@ public final class GroupMember {
         } else {
             end();
             listener.onFailed(
-                    why.reason() == Rejection.GROUP_MAX_SIZE_REACHED
+                    why.reason() == ErrorCode.GROUP_MAX_SIZE_REACHED
                             ? new Rejected(
                                     why.reason(), "group " + group + " is full: " + why.message())
                             : why);
@@ -301,9 +305,9 @@ public final class GroupMember {
     }
 
     /**
-     * Whether the coordinator does not count on us any more. While a member is away for longer than
-     * its session its group may go as well, or become one of the classic protocol; a member that
-     * joins creates it again, or converts it.
+     * Whether the coordinator no longer knows this member. If a member is away for longer than its
+     * session timeout, its group may also be deleted or become a classic group; joining recreates
+     * or converts it.
      */
     private static boolean isUnknown(Heartbeat asked, Rejected why) {
         return switch (why.reason()) {
@@ -315,10 +319,10 @@ public final class GroupMember {
 
     /** A coordinator reports a failed write to its log as UNKNOWN_SERVER_ERROR. */
     public static boolean isRetriable(Rejected why) {
-        return why.reason().isRetriable() || why.reason() == Rejection.UNKNOWN_SERVER_ERROR;
+        return why.reason().isRetriable() || why.reason() == ErrorCode.UNKNOWN_SERVER_ERROR;
     }
 
-    /** The coordinator counts on us no more: what we had may be another's. */
+    /** The coordinator has removed this member, so its partitions may belong to another. */
     private void rejoin() {
         rounds++;
         isRevoking = false;

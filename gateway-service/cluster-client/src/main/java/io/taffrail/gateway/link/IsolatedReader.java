@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Sees the logs as one isolation does, unless a call names another. */
+/** A reader with a default isolation level, which individual calls can override. */
 record IsolatedReader(PartitionReader reader, Isolation isolation) implements PartitionReader {
 
     @Override

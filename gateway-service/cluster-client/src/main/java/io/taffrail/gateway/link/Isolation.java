@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 public enum Isolation {
 
     /**
-     * The records of committed transactions and those without one. Records are shown in the order
-     * of the log, so none behind the first transaction that is still open.
+     * Records of committed transactions and non-transactional records. Records are delivered in log
+     * order, so none after the start of the first open transaction are visible.
      */
     COMMITTED("committed", (byte) 1),
 
-    /** Everything that is replicated, also what belongs to open and aborted transactions. */
+    /** All replicated records, including those of open and aborted transactions. */
     UNCOMMITTED("uncommitted", (byte) 0);
 
-    /** For the refusal of another word. */
+    /** The valid names, for error messages. */
     public static final String NAMES = "committed or uncommitted";
 
     private final String word;
@@ -25,7 +25,7 @@ public enum Isolation {
         this.code = code;
     }
 
-    /** By its name in this API, or null. */
+    /** Returns the level with that name in the HTTP API, or null. */
     public static @Nullable Isolation parse(String text) {
         for (Isolation each : values()) {
             if (each.word.equals(text)) {
@@ -35,12 +35,12 @@ public enum Isolation {
         return null;
     }
 
-    /** Its name in this API. */
+    /** Its name in the HTTP API. */
     public String word() {
         return word;
     }
 
-    /** Its number in Kafka's requests. */
+    /** Its value in Kafka requests. */
     public byte code() {
         return code;
     }

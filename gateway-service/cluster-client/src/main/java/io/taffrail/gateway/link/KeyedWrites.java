@@ -4,16 +4,15 @@ import io.taffrail.protocol.wire.KeyedOutcome;
 import io.taffrail.protocol.wire.KeyedWrite;
 import java.util.concurrent.CompletableFuture;
 
-/** Passes writes under an idempotency key on to another gateway, which has the key. */
+/** Forwards a write to the gateway that owns its idempotency key. */
 @FunctionalInterface
 public interface KeyedWrites {
 
     /**
-     * Any refusal may be followed by the same write again, here or at another gateway: it is
-     * written once.
-     *
-     * @param gateway its node id
-     * @param timeoutMs how long to wait for the answer
+     * After any error, the same write may be retried here or at another gateway, and is written
+     * only once.
+     * @param gateway the owner's node id
+     * @param timeoutMs how long to wait for the response
      */
     CompletableFuture<Answer<KeyedOutcome>> send(int gateway, KeyedWrite write, int timeoutMs);
 }

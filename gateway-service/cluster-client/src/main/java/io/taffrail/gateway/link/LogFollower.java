@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchReader;
@@ -60,7 +60,7 @@ public final class LogFollower {
         position = offset;
     }
 
-    /** As {@link PartitionReader#offset}, until the leader responds. */
+    /** As {@link PartitionReader#offset}, but retries until the leader responds. */
     public void findOffset(long timestampMs, LongConsumer onFound) {
         findOffset(timestampMs, onFound, 1);
     }
@@ -90,7 +90,7 @@ public final class LogFollower {
         new Replay(endOffset, listener, onEnd).read();
     }
 
-    /** Nothing is called back afterwards. */
+    /** No callback runs afterwards. */
     public void close() {
         isClosed = true;
     }
@@ -150,7 +150,7 @@ public final class LogFollower {
     }
 
     private void retry(Rejected why, int attempt, Runnable again) {
-        boolean isDamaged = why.reason() == Rejection.CORRUPT_MESSAGE;
+        boolean isDamaged = why.reason() == ErrorCode.CORRUPT_MESSAGE;
         LOG.atLevel(isDamaged ? Level.ERROR : Level.DEBUG)
                 .log("cannot read {} at offset {}: {}", partition, position, why.message());
         loop.schedule(

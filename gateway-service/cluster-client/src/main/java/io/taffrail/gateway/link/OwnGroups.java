@@ -6,21 +6,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The groups of the shards that this gateway owns, as it knows them itself. Each group of the
- * cluster is one gateway's.
+ * The groups in the coordinator partitions that this gateway owns, read from its local state. Each
+ * group belongs to exactly one gateway.
  */
 public interface OwnGroups {
 
-    /** Those of shards that are being loaded are left out. Never fails. */
+    /** Omits the groups of coordinator partitions that are still loading. Never fails. */
     CompletableFuture<List<OwnGroup>> survey();
 
     /**
-     * A group and where it stands.
-     *
-     * @param rebalances how many rebalances it had; survives a change of coordinator, and begins at
-     *     0 again when the group is deleted
-     * @param committed the next record to read in each partition
-     * @param assigned what its members read; empty where that is not known
+     * The status of a group.
+     * @param rebalances its rebalance count, which survives a change of coordinator and restarts at
+     * 0 when the group is deleted
+     * @param committed the next offset to read in each partition
+     * @param assigned the partitions assigned to its members; empty if unknown
      */
     record OwnGroup(
             String group,

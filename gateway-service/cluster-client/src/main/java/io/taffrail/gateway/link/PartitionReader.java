@@ -10,26 +10,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Reads record batches and offsets of a partition, from the partition's leader. It sees everything
- * that is replicated; {@link #of} gives one for readers of records.
+ * Reads record batches and offsets from a partition's leader. By default it sees all replicated
+ * records; {@link #of} returns a reader with another isolation level.
  */
 public interface PartitionReader {
 
-    /** Kafka's way to ask {@link #offset} for the log's start. */
+    /** Kafka's timestamp for requesting the log start from {@link #offset}. */
     long EARLIEST = -2;
 
-    /** Kafka's way to ask {@link #offset} for the log's end. */
+    /** Kafka's timestamp for requesting the log end from {@link #offset}. */
     long LATEST = -1;
 
     /**
-     * Waits until there is something at that offset, at most {@code maxWaitMs}, and reads whole
-     * batches from the one that contains the offset. Use a {@link ReadCursor}, which interprets the
-     * result.
+     * Waits up to {@code maxWaitMs} for data at the offset, and reads whole batches, starting with
+     * the one that contains it. Use a {@link ReadCursor}, which interprets the result.
      */
     CompletableFuture<Answer<Fetched>> fetch(
             TopicPartition partition, long offset, int maxBytes, int maxWaitMs);
 
-    /** The same with what that isolation sees. */
+    /** As above, with the given isolation level. */
     default CompletableFuture<Answer<Fetched>> fetch(
             TopicPartition partition,
             long offset,
@@ -40,24 +39,24 @@ public interface PartitionReader {
     }
 
     /**
-     * The first offset whose record is not older than that time, or the log's end when there is
-     * none; {@link #EARLIEST} and {@link #LATEST} ask for the bounds.
+     * The first offset whose timestamp is at or after the given one, or the log end if there is
+     * none. {@link #EARLIEST} and {@link #LATEST} request the log start and end.
      */
     CompletableFuture<Answer<Long>> offset(TopicPartition partition, long timestampMs);
 
-    /** The same with the log's end as that isolation sees it. */
+    /** As above, with the log end of the given isolation level. */
     default CompletableFuture<Answer<Long>> offset(
             TopicPartition partition, long timestampMs, Isolation isolation) {
         return offset(partition, timestampMs);
     }
 
-    /** As {@link #offset} of many partitions; over the wire with one request to each leader. */
+    /** As {@link #offset} for many partitions, with one request to each leader. */
     default CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs) {
         return ofEach(partitions, partition -> offset(partition, timestampMs));
     }
 
-    /** The same with the logs' ends as that isolation sees them. */
+    /** As above, with the log ends of the given isolation level. */
     default CompletableFuture<Map<TopicPartition, Answer<Long>>> offsets(
             Collection<TopicPartition> partitions, long timestampMs, Isolation isolation) {
         return ofEach(partitions, partition -> offset(partition, timestampMs, isolation));
@@ -80,7 +79,7 @@ public interface PartitionReader {
         return all;
     }
 
-    /** Asks the controller for the present leaders; false when it cannot be asked. */
+    /** Requests the current leaders from the controller. Returns false if it is unreachable. */
     default CompletableFuture<Boolean> refreshLeaders() {
         return CompletableFuture.completedFuture(false);
     }
@@ -90,22 +89,21 @@ public interface PartitionReader {
         return Sleeper.SYSTEM;
     }
 
-    /** The same logs, as that isolation sees them in every answer. */
+    /** Returns a reader that uses the given isolation level for every request. */
     default PartitionReader of(Isolation isolation) {
         return new IsolatedReader(this, isolation);
     }
 
     /**
-     * What a fetch brought.
-     *
-     * @param batches zero or more batches; the first may begin before the offset that was asked
-     *     for. For a reader of committed records those of aborted transactions are empty
-     * @param endOffset up to where the reader may read now: the high watermark, or for committed
-     *     records the last stable offset, where the first open transaction begins
+     * The result of a fetch.
+     * @param batches zero or more batches; the first may begin before the requested offset. With
+     * {@code read_committed}, the batches of aborted transactions are empty
+     * @param endOffset how far the reader may currently read: the high watermark or, with {@code
+     * read_committed}, the last stable offset, where the first open transaction begins
      */
     record Fetched(ByteBuffer batches, long highWatermark, long logStartOffset, long endOffset) {
 
-        /** For a reader that sees everything. */
+        /** For a {@code read_uncommitted} reader. */
         public Fetched(ByteBuffer batches, long highWatermark, long logStartOffset) {
             this(batches, highWatermark, logStartOffset, highWatermark);
         }

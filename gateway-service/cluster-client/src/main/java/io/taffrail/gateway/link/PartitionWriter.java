@@ -7,20 +7,18 @@ import java.util.concurrent.CompletableFuture;
 public interface PartitionWriter {
 
     /**
-     * Sends one batch to the leader that the metadata names now.
-     *
-     * @param batch one finished batch of format 2; left as it was
+     * Sends one batch to the current leader.
+     * @param batch a complete batch in format 2; not modified
      * @param timeoutMs how long the leader may wait for its followers
      */
     CompletableFuture<Answer<Produced>> produce(
             TopicPartition partition, ByteBuffer batch, Acks acks, int timeoutMs);
 
     /**
-     * Where a batch landed.
-     *
+     * Where a batch was appended.
      * @param baseOffset the offset of the batch's first record; -1 with acks=0
-     * @param logAppendTimeMs the time that the log gave the batch, or -1 when it kept the
-     *     producer's
+     * @param logAppendTimeMs the timestamp that the broker assigned, or -1 if it kept the
+     * producer's
      */
     record Produced(long baseOffset, long logAppendTimeMs) {}
 }

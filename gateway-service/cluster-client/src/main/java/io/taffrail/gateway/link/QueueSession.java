@@ -29,7 +29,7 @@ public interface QueueSession {
     /** Updates {@link #holding}, and keeps the connections from becoming idle. */
     void refresh();
 
-    /** The worker has shown that it is working. Any thread. */
+    /** Records that the worker is active. Any thread. */
     void onCommand();
 
     /** Must follow each {@link WorkQueue#settle} of a worker that has a limit. Any thread. */
@@ -37,8 +37,7 @@ public interface QueueSession {
 
     /**
      * Does not block. The future never fails.
-     *
-     * @param step what becomes of the unsettled records
+     * @param step what happens to the unsettled records
      */
     CompletableFuture<?> close(WorkerSession.Step step);
 }

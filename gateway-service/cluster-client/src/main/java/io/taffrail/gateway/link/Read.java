@@ -2,7 +2,7 @@ package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.BatchHeader;
@@ -78,8 +78,8 @@ public sealed interface Read {
 
     /** Classifies the error of a fetch or of a request for offsets. */
     static Failure failure(Rejected why) {
-        Rejection reason = why.reason();
-        if (reason == Rejection.OFFSET_OUT_OF_RANGE) {
+        ErrorCode reason = why.reason();
+        if (reason == ErrorCode.OFFSET_OUT_OF_RANGE) {
             return new OutOfRange(why);
         }
         return reason.isRetriable() && !reason.isUnknownTopic()
@@ -96,7 +96,7 @@ public sealed interface Read {
                 && why.reason().isUnknownTopic()
                 && image.topic(topicId) instanceof TopicImage topic) {
             return Answer.refused(
-                    Rejection.LEADER_NOT_AVAILABLE,
+                    ErrorCode.LEADER_NOT_AVAILABLE,
                     "a partition of topic "
                             + topic.name()
                             + " is not known to its leader yet: retry");
@@ -114,6 +114,6 @@ public sealed interface Read {
     }
 
     static Rejected corrupt(CorruptBatchException e) {
-        return new Rejected(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+        return new Rejected(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
     }
 }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
@@ -43,7 +43,7 @@ public final class ReadCursor {
     }
 
     /**
-     * Also confirms the leader before it reports the end, for a reader that takes it as "no
+     * Confirms the leader before reporting the log end, for a reader that takes the end to mean "no
      * record".
      */
     public ReadCursor confirmingEnd() {
@@ -119,7 +119,7 @@ public final class ReadCursor {
                 .thenApply(response -> response.<Read>fold(this::advance, Read::failure));
     }
 
-    /** Reads what is there now, and retries while the partition is not available. Blocks. */
+    /** Reads the available records, and retries while the partition is unavailable. Blocks. */
     public Read next(int maxBytes) {
         for (int attempt = 1; ; attempt++) {
             Read read = read(maxBytes, 0).join();
@@ -154,7 +154,7 @@ public final class ReadCursor {
                 ? new Read.CaughtUp()
                 : new Read.NotAvailable(
                         new Rejected(
-                                Rejection.OFFSET_NOT_AVAILABLE,
+                                ErrorCode.OFFSET_NOT_AVAILABLE,
                                 "the leader of "
                                         + partition
                                         + " cannot serve offset "

@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names one delivery of a record. Any gateway accepts it. The checksum detects a damaged receipt or
- * one of another group; only the leader can check the token.
+ * Identifies one delivery of a record. Any gateway accepts it. The checksum detects a damaged
+ * receipt or one from another group; only the leader can check the token.
  */
 public record Receipt(UUID topicId, int partition, long offset, long token) {
 

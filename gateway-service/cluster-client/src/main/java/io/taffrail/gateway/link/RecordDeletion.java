@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 public interface RecordDeletion {
 
     /**
-     * @param firstKept for each partition the offset before which all records go
-     * @return where each log begins now, or why it stayed as it was
+     * @param firstKept for each partition, the offset before which all records are deleted
+     * @return the new log start offset of each partition, or an error
      */
     CompletableFuture<Map<TopicPartition, Answer<Long>>> deleteBefore(
             Map<TopicPartition, Long> firstKept);

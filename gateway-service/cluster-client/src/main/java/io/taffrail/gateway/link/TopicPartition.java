@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link;
 
-/** A partition by the name of its topic. */
+/** A partition, identified by topic name and index. */
 public record TopicPartition(String topic, int partition) {
 
     @Override

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Asks coordinators about transactions and leaders about what is open in their partitions, and
- * aborts transactions, without being their producer.
+ * Queries coordinators for transactions and partition leaders for open transactions, and aborts
+ * transactions without being their producer.
  */
 public interface TransactionDirectory {
 
-    /** In Kafka's words: what is open, or is being ended. */
+    /** Kafka's states for a transaction that is open or ending. */
     List<String> OPEN_STATES = List.of("Ongoing", "PrepareCommit", "PrepareAbort");
 
-    /** All that match; refused when one of the coordinators does not say which it has. */
+    /** All matching transactions. Fails if any coordinator does not return its list. */
     CompletableFuture<Answer<List<Listed>>> list(Wanted wanted);
 
     /**
-     * The latest transaction of each transactional id; refused with TRANSACTIONAL_ID_NOT_FOUND
-     * where there is none.
+     * The latest transaction of each transactional id, or TRANSACTIONAL_ID_NOT_FOUND if there is
+     * none.
      */
     CompletableFuture<Map<String, Answer<Description>>> describe(Collection<String> ids);
 
@@ -31,19 +31,22 @@ public interface TransactionDirectory {
      */
     CompletableFuture<Answer<Done>> abort(Description transaction);
 
-    /** What is open in each partition, as its leader has it. */
+    /** The open transactions in each partition, as reported by its leader. */
     CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> openIn(
             Collection<TopicPartition> partitions);
 
-    /** Has the leader end it in that partition, whatever a coordinator says. */
+    /**
+     * Makes the leader abort the transaction in that partition, regardless of the coordinator's
+     * state.
+     */
     CompletableFuture<Answer<Done>> abort(TopicPartition partition, Open transaction);
 
     /**
-     * Which transactions are meant.
-     *
-     * @param states in Kafka's words, such as {@code Ongoing}; empty for all
+     * Selects transactions.
+     * @param states Kafka's state names, such as {@code Ongoing}; empty for all
      * @param producerIds empty for all
-     * @param longerThanMs for how long they are open at least; negative for all, also closed ones
+     * @param longerThanMs the minimum time that they have been open; negative for all, including
+     * completed ones
      * @param idPattern a regular expression; empty for all
      */
     record Wanted(
@@ -60,10 +63,9 @@ public interface TransactionDirectory {
     record Listed(String id, long producerId, String state) {}
 
     /**
-     * A transaction as its coordinator knows it.
-     *
-     * @param startMs when it began, in milliseconds since 1970; negative while none is open
-     * @param partitions that belong to it; while it ends, those that have no marker yet
+     * A transaction as its coordinator reports it.
+     * @param startMs when it began, in epoch milliseconds; negative if none is open
+     * @param partitions its partitions; while it is ending, those that have no marker yet
      */
     record Description(
             String id,
@@ -80,11 +82,10 @@ public interface TransactionDirectory {
     }
 
     /**
-     * A transaction as the leader of a partition knows it.
-     *
-     * @param coordinatorEpoch of the last marker of that producer; negative for none
-     * @param startOffset of its first record there
-     * @param lastMs the time of its last record, in milliseconds since 1970
+     * An open transaction as a partition leader reports it.
+     * @param coordinatorEpoch the epoch in the producer's last marker; negative if there is none
+     * @param startOffset the offset of its first record in the partition
+     * @param lastMs the timestamp of its last record, in epoch milliseconds
      */
     record Open(
             long producerId,

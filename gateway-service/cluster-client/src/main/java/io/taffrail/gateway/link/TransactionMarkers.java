@@ -1,24 +1,22 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells partitions how transactions have ended. The leader of a partition writes a marker into it.
- * For partitions of {@code __consumer_offsets} their coordinator does what the end means for the
- * offsets of the transaction.
+ * Sends transaction markers to partitions. The leader writes the marker to the log. For partitions
+ * of {@code __consumer_offsets}, the coordinator commits or discards the transaction's offsets.
  */
 public interface TransactionMarkers {
 
     /**
-     * The end of a transaction for the partitions of one node.
-     *
-     * @param isEpochBumped whether the producer's epoch is newer than all that it wrote in the
-     *     transaction, so that a late marker can end no other one
-     * @param coordinatorEpoch tells the latest coordinator of the transaction from earlier ones
+     * The outcome of a transaction, for the partitions of one node.
+     * @param isEpochBumped whether the producer epoch is higher than that of all records in the
+     * transaction, so that a late marker cannot end another transaction
+     * @param coordinatorEpoch distinguishes the transaction's current coordinator from earlier ones
      */
     record Marker(
             ProducerIdentity producer,
@@ -29,10 +27,10 @@ public interface TransactionMarkers {
             List<TopicPartition> partitions) {}
 
     /**
-     * @param nodeId the leader or the coordinator of all of these partitions
-     * @param slot requests of one slot are answered in their order
-     * @return for each marker the partitions that have refused it, and why
+     * @param nodeId the leader or coordinator of all these partitions
+     * @param slot requests in the same slot get their responses in order
+     * @return for each marker, the partitions that rejected it, and why
      */
-    CompletableFuture<Answer<List<Map<TopicPartition, Rejection>>>> write(
+    CompletableFuture<Answer<List<Map<TopicPartition, ErrorCode>>>> write(
             int nodeId, int slot, List<Marker> markers);
 }

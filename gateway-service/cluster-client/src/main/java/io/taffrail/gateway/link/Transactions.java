@@ -8,24 +8,24 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Transactions of a producer inside this gateway, in the second version of the protocol (KIP-890):
- * partitions and groups join a transaction by being written to, and each end gives the identity for
- * the next. Identities are the caller's to keep; one transaction of an id at a time.
+ * Transactions of a producer inside this gateway, using version 2 of the protocol (KIP-890):
+ * partitions and groups join a transaction when they are written to, and ending a transaction
+ * returns the producer identity for the next. The caller keeps the identities, and runs one
+ * transaction per id at a time.
  */
 public interface Transactions {
 
     /**
-     * Makes this gateway the one producer of that id: an open transaction of an earlier one is
-     * aborted before this completes, and the earlier one is refused from then on.
-     *
-     * @param timeoutMs after which the coordinator aborts a transaction by itself
+     * Makes this gateway the only producer for the transactional id. The previous producer is
+     * fenced, and its open transaction is aborted before this completes.
+     * @param timeoutMs the time after which the coordinator aborts a transaction
      */
     CompletableFuture<Answer<ProducerIdentity>> begin(String transactionalId, int timeoutMs);
 
     /**
-     * Makes partitions a part of the transaction, with one entry in the log of its coordinator. A
-     * partition that is written to without this becomes a part too, with an entry of its own. So a
-     * refusal means nothing yet.
+     * Adds partitions to the transaction with a single entry in the coordinator's log. Otherwise
+     * each partition is added by its first write, with a separate entry, so an error here is not
+     * fatal.
      */
     default CompletableFuture<Answer<ClusterAdmin.Done>> add(
             String transactionalId,
@@ -36,21 +36,20 @@ public interface Transactions {
 
     /**
      * As {@link PartitionWriter#produce} with acks=all.
-     *
-     * @param batch with the transactional bit, the identity, and sequences that begin with 0 in
-     *     each partition after each end
+     * @param batch must have the transactional flag, the producer identity, and sequence numbers
+     * that restart at 0 in each partition for each transaction
      */
     CompletableFuture<Answer<Produced>> produce(
             String transactionalId, TopicPartition partition, ByteBuffer batch, int timeoutMs);
 
-    /** Commits offsets of a group as a part of the transaction. */
+    /** Commits a group's offsets as part of the transaction. */
     CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity producer,
             String group,
             Map<TopicPartition, Long> nextOffsets);
 
-    /** As above, and rejected when the member no longer has one of the partitions. */
+    /** As above, but rejected if the member no longer owns one of the partitions. */
     default CompletableFuture<Answer<GroupCalls.Committed>> commitOffsets(
             String transactionalId,
             ProducerIdentity producer,
@@ -60,10 +59,9 @@ public interface Transactions {
     }
 
     /**
-     * Ends the transaction. Completes when every partition has its marker, so that readers of
-     * committed records see all of it from then on.
-     *
-     * @return the identity for the next one
+     * Ends the transaction. Completes when every partition has its marker, so that {@code
+     * read_committed} consumers can see all of it.
+     * @return the producer identity for the next transaction
      */
     CompletableFuture<Answer<ProducerIdentity>> end(
             String transactionalId, ProducerIdentity producer, boolean isCommitted);

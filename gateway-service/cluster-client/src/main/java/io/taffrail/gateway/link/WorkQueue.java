@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A share group's queue on one topic, for one user. It is cheap to create. Its settings are the
- * group's. Any thread; no future fails by exception.
+ * A share group's queue on one topic, for one user. It is cheap to create, and uses the group's
+ * settings. Thread-safe; no future completes exceptionally.
  */
 public interface WorkQueue {
 
@@ -49,9 +49,8 @@ public interface WorkQueue {
     CompletableFuture<Answer<Boolean>> isGroupInUse();
 
     /**
-     * Starts a worker. Nothing is sent until it receives.
-     *
-     * @param limit of its unsettled records, or {@link WorkerSession#UNLIMITED}
+     * Starts a worker. Nothing is sent until its first receive.
+     * @param limit the maximum number of unsettled records, or {@link WorkerSession#UNLIMITED}
      * @param onMissing called if some partition has no queue; creates it or returns an error
      */
     QueueSession open(int limit, Supplier<Answer<Done>> onMissing);
@@ -62,8 +61,8 @@ public interface WorkQueue {
     }
 
     /**
-     * Completes when it is the caller's turn to receive again, or after the time. Cancel it to
-     * leave the line.
+     * Completes when it is the caller's turn to receive again, or after the timeout. Cancel it to
+     * stop waiting.
      */
     CompletableFuture<?> awaitRecords(long waitMs);
 

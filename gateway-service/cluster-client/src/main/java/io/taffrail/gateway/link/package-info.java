@@ -1,7 +1,7 @@
 /**
- * The gateway's way out: ports to partitions, to the controller and to the cluster's metadata, and
- * the adapter that speaks the Kafka wire. Futures complete on the connection's thread, which must
- * not be held up; the ports themselves may be called from any thread.
+ * The gateway's client interfaces for partitions, the controller and the cluster metadata, and
+ * their Kafka protocol implementation. Any thread may call them. Futures complete on the
+ * connection's thread, which must not be blocked.
  */
 @NullMarked
 package io.taffrail.gateway.link;

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/** Batches as compaction leaves them: some records are gone, and the others keep their offsets. */
+/**
+ * Builds compacted batches, in which some records are removed and the others keep their offsets.
+ */
 final class CompactedBatch {
 
     private static final int LENGTH_AT = 8;
@@ -17,7 +19,7 @@ final class CompactedBatch {
 
     private CompactedBatch() {}
 
-    /** Keeps the last record of each key. A batch of which no record stays keeps its header. */
+    /** Keeps the last record of each key. An emptied batch keeps its header. */
     static List<ByteBuffer> compact(List<ByteBuffer> batches) {
         Map<ByteBuffer, Long> last = new HashMap<>();
         batches.forEach(batch -> read(batch, (key, offset) -> last.put(key, offset)));
@@ -59,7 +61,7 @@ final class CompactedBatch {
         }
     }
 
-    /** The batch with those of its records, which must not be packed. */
+    /** A copy of an uncompressed batch with only the selected records. */
     private static ByteBuffer of(ByteBuffer batch, LongPredicate isKept) {
         ByteBuffer kept = ByteBuffer.allocate(batch.limit());
         kept.put(batch.slice(0, BatchHeader.SIZE_BYTES));

@@ -3,7 +3,7 @@ package io.taffrail.gateway.link;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What comes goes through, or waits before it while it is closed. */
+/** Lets tasks through while it is open, and queues them while it is closed. */
 final class Gate {
 
     private final List<Runnable> held = new ArrayList<>();
@@ -13,7 +13,7 @@ final class Gate {
         isClosed = true;
     }
 
-    /** Whether that waits now; what does not is its caller's to go on with. */
+    /** Queues the task if the gate is closed. Otherwise returns false, and the caller runs it. */
     synchronized boolean holds(Runnable passage) {
         if (isClosed) {
             held.add(passage);
@@ -25,7 +25,7 @@ final class Gate {
         return held.size();
     }
 
-    /** Lets what waits through on the caller's thread, in the order it came. */
+    /** Runs the queued tasks in order on the caller's thread. */
     void open() {
         List<Runnable> released;
         synchronized (this) {
@@ -33,7 +33,7 @@ final class Gate {
             released = List.copyOf(held);
             held.clear();
         }
-        // Outside of the lock: whoever goes through may come back to it.
+        // Outside the lock, because a task may reenter the gate.
         released.forEach(Runnable::run);
     }
 }

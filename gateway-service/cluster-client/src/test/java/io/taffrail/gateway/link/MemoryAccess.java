@@ -19,7 +19,7 @@ import io.taffrail.kernel.access.KeyText;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.QuotaEntity;
 import io.taffrail.kernel.access.ScramCredential;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.AccountChanged;
 import io.taffrail.kernel.metadata.MetadataEvent.AclAdded;
 import io.taffrail.kernel.metadata.MetadataEvent.AclRemoved;
@@ -38,7 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Users, ACLs, quotas and keys in the metadata of a cluster in memory. */
+/** Users, ACLs, quotas and API keys in the metadata of an in-memory cluster. */
 public final class MemoryAccess implements AccessAdmin {
 
     private static final String MECHANISM = "SCRAM-SHA-256";
@@ -177,6 +177,6 @@ public final class MemoryAccess implements AccessAdmin {
 
     private static <T> CompletableFuture<Answer<T>> refused(String message) {
         return CompletableFuture.completedFuture(
-                Answer.refused(Rejection.RESOURCE_NOT_FOUND, message));
+                Answer.refused(ErrorCode.RESOURCE_NOT_FOUND, message));
     }
 }

@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.BrokerProbe.Storage;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.NodeFacts;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Brokers whose stopwatch runs a second for each question, and whose counters the test moves. */
+/** Fake brokers whose clock advances one second per request, and whose counters the test sets. */
 public final class MemoryBrokers implements BrokerProbe {
 
     private static final long DISK_BYTES = 1_000L << 20;
@@ -42,7 +42,7 @@ public final class MemoryBrokers implements BrokerProbe {
         this.cluster = cluster;
     }
 
-    /** Broker 1 has got and kept so much more. */
+    /** Adds to the counters and the log size of broker 1. */
     public synchronized void count(String topic, long records, long bytes) {
         Topic before = topics.getOrDefault(topic, new Topic(topic, 0, 0, 0, 0));
         topics.put(
@@ -56,17 +56,17 @@ public final class MemoryBrokers implements BrokerProbe {
         stamp++;
     }
 
-    /** It does not answer from now on. */
+    /** Makes the broker stop responding. */
     public synchronized void silence(int broker) {
         silent.add(broker);
     }
 
-    /** As a follower it gets no further than there. */
+    /** Stops the broker's replication at the offset. */
     public synchronized void stickAt(int broker, long endOffset) {
         stuck.put(broker, endOffset);
     }
 
-    /** What is in the log is on every disk, but for brokers that are stuck. */
+    /** Every replica has the whole log, except on stuck brokers. */
     @Override
     public synchronized CompletableFuture<Answer<PartitionStanding>> standing(
             TopicPartition partition) {
@@ -74,7 +74,7 @@ public final class MemoryBrokers implements BrokerProbe {
                 cluster.image().topic(partition.topic()).partitions().get(partition.partition());
         if (silent.contains(image.leader())) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.NETWORK_EXCEPTION, "silenced by the test"));
+                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
         }
         long end = cluster.endOffset(partition);
         return CompletableFuture.completedFuture(
@@ -98,7 +98,7 @@ public final class MemoryBrokers implements BrokerProbe {
             int brokerId, long knownStamp, @Nullable String topic) {
         if (silent.contains(brokerId)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.NETWORK_EXCEPTION, "silenced by the test"));
+                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
         }
         boolean hasCounters = brokerId == 1;
         stopwatchMs += 1_000;
@@ -132,11 +132,11 @@ public final class MemoryBrokers implements BrokerProbe {
         }
         return CompletableFuture.completedFuture(
                 silent.contains(brokerId)
-                        ? Answer.refused(Rejection.NETWORK_EXCEPTION, "silenced by the test")
+                        ? Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test")
                         : Answer.of(new Storage(DISK_BYTES, DISK_BYTES / 2, logBytes)));
     }
 
-    /** Of each log that the broker leads, a quarter is not compacted. */
+    /** A quarter of each log that the broker leads is uncompacted. */
     @Override
     public synchronized CompletableFuture<Answer<BrokerCompaction>> compaction(
             int brokerId, @Nullable String topic) {
@@ -162,12 +162,12 @@ public final class MemoryBrokers implements BrokerProbe {
                                         .toList())));
     }
 
-    /** What stands in this build's catalogue, and a listener that only the broker knows of. */
+    /** The settings in this release's catalogue, and a listener that only the broker knows. */
     @Override
     public synchronized CompletableFuture<Answer<List<BrokerSetting>>> settings(int brokerId) {
         if (silent.contains(brokerId)) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.NETWORK_EXCEPTION, "silenced by the test"));
+                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "silenced by the test"));
         }
         var facts =
                 new NodeFacts(
@@ -192,7 +192,7 @@ public final class MemoryBrokers implements BrokerProbe {
                                 .toList()));
     }
 
-    /** Of those that the broker leads; every follower lacks two records. */
+    /** The partitions that the broker leads. Every follower lags by two records. */
     private List<Replica> replicas(int brokerId, @Nullable String name) {
         TopicImage topic = name == null ? null : cluster.image().topic(name);
         List<Replica> replicas = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A cluster in memory: real batches at real offsets, long polls that wait, topics that come and go.
- * Its levers are the next refusals, and gates that hold writes, reads and questions for offsets
- * back.
+ * An in-memory cluster with real batches, offsets and long polls, in which topics can be created
+ * and deleted. Tests can inject rejections, and can hold writes, fetches and offset requests at
+ * gates.
  */
 public final class MemoryCluster extends MemoryTopics
         implements PartitionWriter,
@@ -38,9 +38,9 @@ public final class MemoryCluster extends MemoryTopics
                 thread.setDaemon(true);
                 return thread;
             });
-    private final ArrayDeque<Rejection> nextRefusals = new ArrayDeque<>();
-    private final ArrayDeque<Rejection> nextOffsetRefusals = new ArrayDeque<>();
-    private final ArrayDeque<Rejection> nextFetchRefusals = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextRefusals = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextOffsetRefusals = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextFetchRefusals = new ArrayDeque<>();
     private final Gate writes = new Gate();
     private final Gate offsets = new Gate();
     private final Gate fetches = new Gate();
@@ -68,23 +68,24 @@ public final class MemoryCluster extends MemoryTopics
     }
 
     /**
-     * The next writes are refused so, one each; whether they were written depends on the reason.
+     * Rejects the next writes, one per reason. Whether a write is still appended depends on the
+     * reason.
      */
-    public synchronized void refuseNext(Rejection... reasons) {
+    public synchronized void refuseNext(ErrorCode... reasons) {
         nextRefusals.addAll(List.of(reasons));
     }
 
-    /** The next question for an offset is refused so. */
-    public synchronized void refuseNextOffset(Rejection reason) {
+    /** Rejects the next offset request. */
+    public synchronized void refuseNextOffset(ErrorCode reason) {
         nextOffsetRefusals.add(reason);
     }
 
-    /** The next fetches are refused so, one each. */
-    public synchronized void refuseNextFetches(Rejection... reasons) {
+    /** Rejects the next fetches, one per reason. */
+    public synchronized void refuseNextFetches(ErrorCode... reasons) {
         nextFetchRefusals.addAll(List.of(reasons));
     }
 
-    /** Fetches wait until they are let go. */
+    /** Holds fetches until they are released. */
     public void holdFetches() {
         fetches.close();
     }
@@ -97,12 +98,12 @@ public final class MemoryCluster extends MemoryTopics
         fetches.open();
     }
 
-    /** Writes wait until they are let go. */
+    /** Holds writes until they are released. */
     public void holdWrites() {
         writes.close();
     }
 
-    /** How many batches came with acks=0. */
+    /** The number of batches sent with acks=0. */
     public long unansweredWriteCount() {
         return unansweredWrites.get();
     }
@@ -115,7 +116,7 @@ public final class MemoryCluster extends MemoryTopics
         writes.open();
     }
 
-    /** Questions for an offset wait until they are let go. */
+    /** Holds offset requests until they are released. */
     public void holdOffsets() {
         offsets.close();
     }
@@ -128,7 +129,7 @@ public final class MemoryCluster extends MemoryTopics
         offsets.open();
     }
 
-    /** The headers of all batches of a partition, for looking at. */
+    /** The headers of all batches of a partition, for assertions. */
     public List<BatchHeader> batches(TopicPartition partition) {
         return logs.get(partition).headers();
     }
@@ -153,7 +154,7 @@ public final class MemoryCluster extends MemoryTopics
         return logs.get(partition).openTransactions();
     }
 
-    /** The transactions of this cluster, of which tests tell the coordinators. */
+    /** The cluster's transactions. Tests set the coordinators' state. */
     public MemoryTransactionDirectory transactionDirectory() {
         return transactionDirectory;
     }
@@ -163,7 +164,7 @@ public final class MemoryCluster extends MemoryTopics
         logs.get(partition).remove(batch);
     }
 
-    /** Keeps the last record of each key, in batches that may have no record any more. */
+    /** Keeps the last record of each key. Batches may become empty. */
     public void compact(TopicPartition partition) {
         logs.get(partition).compact();
     }
@@ -188,7 +189,7 @@ public final class MemoryCluster extends MemoryTopics
             return CompletableFuture.completedFuture(Answer.of(new Produced(-1, -1)));
         }
         var answer = new CompletableFuture<Answer<Produced>>();
-        Rejection refusal;
+        ErrorCode refusal;
         synchronized (this) {
             refusal = nextRefusals.poll();
         }
@@ -217,12 +218,12 @@ public final class MemoryCluster extends MemoryTopics
         written.woken().forEach(timers::execute);
     }
 
-    /** The next answers to conditional writes are lost, after the record was written. */
+    /** Drops the responses to the next conditional writes, after the record was written. */
     public synchronized void loseNextAnswers(int count) {
         lostAnswers = count;
     }
 
-    /** While this holds, broker 1 is of a build that does not know conditions. */
+    /** While set, broker 1 acts as a release without conditional writes. */
     public void beOlder(boolean isOlder) {
         this.isOlder = isOlder;
     }
@@ -232,14 +233,14 @@ public final class MemoryCluster extends MemoryTopics
             TopicPartition partition, ByteBuffer batch, AppendCondition condition, int timeoutMs) {
         if (isOlder) {
             return CompletableFuture.completedFuture(
-                    Answer.refused(Rejection.UNSUPPORTED_VERSION, "broker 1: upgrade it"));
+                    Answer.refused(ErrorCode.UNSUPPORTED_VERSION, "broker 1: upgrade it"));
         }
         MemoryLog log = logs.get(partition);
         if (log == null) {
             return CompletableFuture.completedFuture(missing(partition));
         }
         var written = new CompletableFuture<Answer<Produced>>();
-        // The condition still holds when it is written.
+        // The lock keeps the condition valid until the append.
         synchronized (log) {
             AppendOutcome obstacle = log.obstacle(batch, condition);
             if (obstacle != null) {
@@ -251,7 +252,7 @@ public final class MemoryCluster extends MemoryTopics
             if (lostAnswers > 0) {
                 lostAnswers--;
                 return CompletableFuture.completedFuture(
-                        Answer.refused(Rejection.NETWORK_EXCEPTION, "lost by the test"));
+                        Answer.refused(ErrorCode.NETWORK_EXCEPTION, "lost by the test"));
             }
         }
         return written.thenApply(
@@ -278,7 +279,7 @@ public final class MemoryCluster extends MemoryTopics
                                 .thenAccept(later::complete))) {
             return later;
         }
-        Rejection refusal;
+        ErrorCode refusal;
         synchronized (this) {
             refusal = nextFetchRefusals.poll();
         }
@@ -320,7 +321,7 @@ public final class MemoryCluster extends MemoryTopics
                 () -> offset(partition, timestampMs, isolation).thenAccept(later::complete))) {
             return later;
         }
-        Rejection refusal;
+        ErrorCode refusal;
         synchronized (this) {
             refusal = nextOffsetRefusals.poll();
         }
@@ -340,7 +341,7 @@ public final class MemoryCluster extends MemoryTopics
     }
 
     private static <T> Answer<T> missing(TopicPartition partition) {
-        return Answer.refused(Rejection.UNKNOWN_TOPIC_OR_PARTITION, "no " + partition);
+        return Answer.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no " + partition);
     }
 
     @Override

@@ -13,13 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cluster in memory judges conditions as a leader does, since other tests rely on that. */
+/**
+ * The in-memory cluster must check conditions as a real leader does, because other tests rely on
+ * it.
+ */
 class MemoryConditionsTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("facts", 0);
 
     @Test
-    void aBatchIsAppendedOnlyWhereTheLogEndsAsItsWriterKnows() {
+    void aBatchIsAppendedOnlyAtTheExpectedEndOffset() {
         try (var cluster = new MemoryCluster()) {
             cluster.addTopic(PARTITION.topic(), 1);
 

@@ -10,7 +10,7 @@ import static io.taffrail.kernel.access.Operation.READ;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Position;
@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster in memory for users who may not do everything. It refuses whole requests by their first
- * right, with the reasons of a real cluster.
+ * An in-memory cluster for users with restricted permissions. It rejects a whole request by its
+ * first required permission, with the errors of a real cluster.
  */
 public final class MemoryForUsers implements ClusterForUsers {
 
@@ -50,7 +50,7 @@ public final class MemoryForUsers implements ClusterForUsers {
     }
 
     private static <T> CompletableFuture<Answer<T>> ifAllowed(
-            boolean isAllowed, Rejection denial, Supplier<CompletableFuture<Answer<T>>> question) {
+            boolean isAllowed, ErrorCode denial, Supplier<CompletableFuture<Answer<T>>> question) {
         return isAllowed
                 ? question.get()
                 : CompletableFuture.completedFuture(Answer.refused(denial, "a right is missing"));
@@ -63,7 +63,7 @@ public final class MemoryForUsers implements ClusterForUsers {
             Supplier<CompletableFuture<Answer<T>>> question) {
         return ifAllowed(
                 user.allows(operation, ResourceKind.TOPIC, topic),
-                Rejection.TOPIC_AUTHORIZATION_FAILED,
+                ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                 question);
     }
 
@@ -74,14 +74,14 @@ public final class MemoryForUsers implements ClusterForUsers {
             Supplier<CompletableFuture<Answer<T>>> question) {
         return ifAllowed(
                 user.allows(operation, ResourceKind.GROUP, group),
-                Rejection.GROUP_AUTHORIZATION_FAILED,
+                ErrorCode.GROUP_AUTHORIZATION_FAILED,
                 question);
     }
 
     private static <T> CompletableFuture<Answer<T>> onCluster(
             Access user, Operation operation, Supplier<CompletableFuture<Answer<T>>> question) {
         return ifAllowed(
-                user.allowsOnCluster(operation), Rejection.CLUSTER_AUTHORIZATION_FAILED, question);
+                user.allowsOnCluster(operation), ErrorCode.CLUSTER_AUTHORIZATION_FAILED, question);
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class MemoryForUsers implements ClusterForUsers {
                 return ifAllowed(
                         user.allowsOnCluster(CREATE)
                                 || user.allows(CREATE, ResourceKind.TOPIC, topic.name()),
-                        Rejection.TOPIC_AUTHORIZATION_FAILED,
+                        ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                         () -> cluster.createTopic(topic, validateOnly));
             }
 
@@ -177,7 +177,7 @@ public final class MemoryForUsers implements ClusterForUsers {
         };
     }
 
-    /** Whoever may not alter the cluster finds nothing here and changes nothing. */
+    /** A user without ALTER on the cluster sees and changes nothing. */
     @Override
     public AccessAdmin accessAdmin(Access user) {
         return user.allowsOnCluster(ALTER) ? accessAdmin : new MemoryAccess(new MemoryCluster());
@@ -250,7 +250,7 @@ public final class MemoryForUsers implements ClusterForUsers {
                                     user.allows(DESCRIBE, ResourceKind.GROUP, group)
                                             ? standing
                                             : Answer.refused(
-                                                    Rejection.GROUP_AUTHORIZATION_FAILED,
+                                                    ErrorCode.GROUP_AUTHORIZATION_FAILED,
                                                     "a right is missing"));
                             return seen;
                         });
@@ -294,7 +294,7 @@ public final class MemoryForUsers implements ClusterForUsers {
                                         all.putIfAbsent(
                                                 each,
                                                 Answer.refused(
-                                                        Rejection.TOPIC_AUTHORIZATION_FAILED,
+                                                        ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                                                         "a right is missing")));
                         return all;
                     });

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.link;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups in memory, which share partitions out in turn and give none away before its owner has let
- * it go.
+ * In-memory groups, which assign partitions round-robin and reassign one only after its owner has
+ * released it.
  */
 public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups {
 
@@ -45,7 +45,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
         this.cluster = cluster;
     }
 
-    /** What the group has committed. */
+    /** The group's committed offsets. */
     public synchronized Map<TopicPartition, Long> committed(String group) {
         return Map.copyOf(groups.computeIfAbsent(group, _ -> new Group()).committed);
     }
@@ -54,7 +54,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
         return groups.computeIfAbsent(group, _ -> new Group()).members.size();
     }
 
-    /** Throws all members out, as after a pause that was too long. */
+    /** Fences all members, as after a session timeout. */
     public synchronized void fence(String group) {
         groups.get(group).members.clear();
     }
@@ -73,7 +73,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
             group.members.put(heartbeat.memberId(), member);
             group.epoch++;
         } else if (member == null) {
-            return done(Answer.refused(Rejection.UNKNOWN_MEMBER_ID, "fenced by the test"));
+            return done(Answer.refused(ErrorCode.UNKNOWN_MEMBER_ID, "fenced by the test"));
         }
         if (heartbeat.owned() != null) {
             member.owned = new HashSet<>(heartbeat.owned());
@@ -82,7 +82,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
         Set<TopicPartition> assigned = assigned(group, heartbeat.memberId());
         boolean isNews = heartbeat.owned() != null || !assigned.equals(member.told);
         member.told = assigned;
-        // What was promised counts as owned until it is let go.
+        // An assigned partition counts as owned until it is released.
         member.owned.addAll(assigned);
         return done(Answer.of(new Beat(group.epoch, INTERVAL_MS, isNews ? assigned : null)));
     }
@@ -109,12 +109,12 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
         return mine;
     }
 
-    /** While it loads, a coordinator takes no commits. */
+    /** A loading coordinator rejects commits. */
     public synchronized void load(boolean isLoading) {
         this.isLoading = isLoading;
     }
 
-    /** How many commits were refused because the coordinator was loading. */
+    /** The number of commits that were rejected because the coordinator was loading. */
     public synchronized int refusedCommits() {
         return refusedCommits;
     }
@@ -128,12 +128,12 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
             Map<TopicPartition, String> notes) {
         if (isLoading) {
             refusedCommits++;
-            return done(Answer.refused(Rejection.COORDINATOR_LOAD_IN_PROGRESS, "loading"));
+            return done(Answer.refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "loading"));
         }
         Group known = groups.computeIfAbsent(group, _ -> new Group());
         boolean isAlone = memberEpoch < 0 && known.members.isEmpty();
         if (!isAlone && !known.members.containsKey(memberId)) {
-            return done(Answer.refused(Rejection.UNKNOWN_MEMBER_ID, memberId + " is not a member"));
+            return done(Answer.refused(ErrorCode.UNKNOWN_MEMBER_ID, memberId + " is not a member"));
         }
         nextOffsets.forEach((partition, offset) -> {
             known.committed.put(partition, offset);
@@ -170,7 +170,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     public synchronized CompletableFuture<Answer<Description>> describe(String name) {
         Group group = groups.get(name);
         if (group == null) {
-            return done(Answer.refused(Rejection.GROUP_ID_NOT_FOUND, "no group " + name));
+            return done(Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "no group " + name));
         }
         List<GroupDirectory.Member> members = new ArrayList<>();
         group.members.forEach((id, member) ->
@@ -225,10 +225,10 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
     public synchronized CompletableFuture<Answer<Forgotten>> delete(String name) {
         Group group = groups.get(name);
         if (group == null) {
-            return done(Answer.refused(Rejection.GROUP_ID_NOT_FOUND, "no group " + name));
+            return done(Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "no group " + name));
         }
         if (!group.members.isEmpty()) {
-            return done(Answer.refused(Rejection.NON_EMPTY_GROUP, name + " has members"));
+            return done(Answer.refused(ErrorCode.NON_EMPTY_GROUP, name + " has members"));
         }
         groups.remove(name);
         return done(Answer.of(Forgotten.DONE));
@@ -244,7 +244,7 @@ public final class MemoryGroups implements GroupCalls, GroupDirectory, OwnGroups
                                 partitions.stream()
                                         .anyMatch(each -> member.topics.contains(each.topic())));
         if (isRead) {
-            return done(Answer.refused(Rejection.GROUP_SUBSCRIBED_TO_TOPIC, name + " reads it"));
+            return done(Answer.refused(ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC, name + " reads it"));
         }
         group.committed.keySet().removeAll(partitions);
         return done(Answer.of(Forgotten.DONE));

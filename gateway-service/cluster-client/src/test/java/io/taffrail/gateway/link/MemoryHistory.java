@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A history in memory, to which the test adds. */
+/** An in-memory history that the test appends to. */
 public final class MemoryHistory implements ClusterHistory {
 
     private final List<HistoryLine> lines = new ArrayList<>();
 
-    /** The next line; its id is its number, from 1 on. */
+    /** Appends an event. Ids are consecutive, starting at 1. */
     public synchronized void add(
             String kind,
             String resourceType,

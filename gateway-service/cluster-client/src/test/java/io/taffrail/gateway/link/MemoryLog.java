@@ -2,7 +2,7 @@ package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.CommittedBatches;
 import io.taffrail.protocol.records.CommittedBatches.Aborted;
@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** One partition of a {@link MemoryCluster}: its batches in order. Any thread may use it. */
+/** One partition of a {@link MemoryCluster}, as a list of batches. Thread-safe. */
 final class MemoryLog {
 
     private static final int REMEMBERED_BATCHES = 5;
@@ -24,9 +24,8 @@ final class MemoryLog {
     private long endOffset;
 
     /**
-     * What became of a write.
-     *
-     * @param woken the fetches that waited for it
+     * The result of a write.
+     * @param woken the fetches that were waiting for it
      */
     record Written(Answer<Produced> answer, List<Runnable> woken) {}
 
@@ -34,7 +33,7 @@ final class MemoryLog {
         ByteBuffer stored = ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
         var header = new BatchHeader().wrap(stored, 0);
         if (!header.isCrcValid()) {
-            return new Written(Answer.refused(Rejection.CORRUPT_MESSAGE, "bad crc"), List.of());
+            return new Written(Answer.refused(ErrorCode.CORRUPT_MESSAGE, "bad crc"), List.of());
         }
         Long duplicateOf = duplicateOf(header);
         if (duplicateOf != null) {
@@ -44,7 +43,7 @@ final class MemoryLog {
         return new Written(Answer.of(new Produced(base, -1)), append(stored));
     }
 
-    /** Gives the fetches that waited for it. */
+    /** Returns the fetches that were waiting for the batch. */
     synchronized List<Runnable> append(ByteBuffer batch) {
         var header = new BatchHeader().wrap(batch, 0);
         header.baseOffset(endOffset);
@@ -73,7 +72,7 @@ final class MemoryLog {
                 : null;
     }
 
-    /** Among the last batches of its producer. */
+    /** Searches only the producer's last batches. */
     private Long duplicateOf(BatchHeader header) {
         int remembered = REMEMBERED_BATCHES;
         for (ByteBuffer known :
@@ -97,16 +96,15 @@ final class MemoryLog {
     }
 
     /**
-     * What is there from an offset on.
-     *
-     * @param waiter called when there is more; null to take nothing for an answer
-     * @return null when the waiter will be called
+     * Reads from an offset.
+     * @param waiter called when there are new records; null to return an empty result instead
+     * @return null if the waiter will be called
      */
     synchronized Answer<Fetched> read(
             long offset, int maxBytes, Isolation isolation, Runnable waiter) {
         if (offset < startOffset || offset > endOffset) {
             return Answer.refused(
-                    Rejection.OFFSET_OUT_OF_RANGE,
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
                     "offset " + offset + " is not in " + startOffset + ".." + endOffset);
         }
         if (offset >= endFor(isolation) && waiter != null) {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Metadata in memory that changes when a test says so. */
+/** In-memory metadata that the test changes. */
 abstract class MemoryMetadata implements ClusterMetadata {
 
     private final List<Consumer<MetadataImage>> listeners = new CopyOnWriteArrayList<>();
@@ -17,13 +17,13 @@ abstract class MemoryMetadata implements ClusterMetadata {
     private volatile boolean isHidden;
     private long index;
 
-    /** Makes that true of the cluster, as if a controller had decided it. */
+    /** Applies the event, as if a controller had decided it. */
     public synchronized void apply(MetadataEvent event) {
         image = image.evolve(event, ++index);
         listeners.forEach(listener -> listener.accept(image));
     }
 
-    /** Nothing is known of the cluster while this holds, as before a controller has answered. */
+    /** While set, the cluster is unknown, as before the first controller response. */
     public void hide(boolean isHidden) {
         this.isHidden = isHidden;
     }
@@ -33,7 +33,7 @@ abstract class MemoryMetadata implements ClusterMetadata {
         return isHidden ? MetadataImage.EMPTY : image;
     }
 
-    /** What is true of the cluster, also while it is hidden. */
+    /** The actual metadata, even while it is hidden. */
     MetadataImage decided() {
         return image;
     }

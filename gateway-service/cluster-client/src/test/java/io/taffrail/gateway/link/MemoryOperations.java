@@ -2,7 +2,7 @@ package io.taffrail.gateway.link;
 
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeUnregistered;
 import io.taffrail.kernel.metadata.MetadataEvent.PartitionChanged;
@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** What operators ask for, done to a cluster in memory, where reassignments never end. */
+/** Cluster operations on an in-memory cluster, in which reassignments never complete. */
 public final class MemoryOperations implements ClusterOperations {
 
     private final MemoryCluster cluster;
@@ -41,7 +41,7 @@ public final class MemoryOperations implements ClusterOperations {
     private @Nullable Rejected reassign(Move move, boolean validateOnly) {
         TopicImage topic = cluster.image().topic(move.partition().topic());
         if (topic == null) {
-            return new Rejected(Rejection.UNKNOWN_TOPIC_OR_PARTITION, "no such topic");
+            return new Rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no such topic");
         }
         PartitionImage now = topic.partition(move.partition().partition());
         List<Integer> had = new ArrayList<>(now.replicas());
@@ -49,7 +49,7 @@ public final class MemoryOperations implements ClusterOperations {
         List<Integer> target = move.replicas();
         if (target == null && !now.isReassigning()) {
             return new Rejected(
-                    Rejection.NO_REASSIGNMENT_IN_PROGRESS,
+                    ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
                     "partition " + move.partition() + " is not being reassigned");
         }
         if (validateOnly) {
@@ -82,7 +82,7 @@ public final class MemoryOperations implements ClusterOperations {
                 outcomes.add(
                         new Outcome(
                                 name,
-                                new Rejected(Rejection.ELECTION_NOT_NEEDED, "it leads already")));
+                                new Rejected(ErrorCode.ELECTION_NOT_NEEDED, "it leads already")));
             } else if (validateOnly) {
                 outcomes.add(new Outcome(name, null));
             } else {
@@ -111,7 +111,7 @@ public final class MemoryOperations implements ClusterOperations {
         }
         return CompletableFuture.completedFuture(
                 Answer.refused(
-                        Rejection.DUPLICATE_VOTER, "controller " + id + " is a voter already"));
+                        ErrorCode.DUPLICATE_VOTER, "controller " + id + " is a voter already"));
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class MemoryOperations implements ClusterOperations {
                 voters.removeIf(voter -> voter.id() == id)
                         ? Answer.of(Done.DONE)
                         : Answer.refused(
-                                Rejection.VOTER_NOT_FOUND, "controller " + id + " is not a voter"));
+                                ErrorCode.VOTER_NOT_FOUND, "controller " + id + " is not a voter"));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent;
@@ -19,13 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
 
     final ConcurrentHashMap<TopicPartition, MemoryLog> logs = new ConcurrentHashMap<>();
-    private final ArrayDeque<Rejection> nextChangeRefusals = new ArrayDeque<>();
+    private final ArrayDeque<ErrorCode> nextChangeRefusals = new ArrayDeque<>();
 
     public void addTopic(String name, int partitions) {
         addTopic(name, partitions, List.of(1));
     }
 
-    /** Broker 1 keeps the logs, whoever else is said to replicate them. */
+    /** Broker 1 stores the logs, regardless of the listed replicas. */
     public void addTopic(String name, int partitions, List<Integer> replicas) {
         List<PartitionImage> images = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
@@ -40,8 +40,8 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
                         new TopicImage(UUID.randomUUID(), name, name.startsWith("__"), images)));
     }
 
-    /** The next change of settings is refused so. */
-    public synchronized void refuseNextChange(Rejection reason) {
+    /** Rejects the next change of settings. */
+    public synchronized void refuseNextChange(ErrorCode reason) {
         nextChangeRefusals.add(reason);
     }
 
@@ -51,7 +51,7 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
         if (decided().topic(topic.name()) != null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.TOPIC_ALREADY_EXISTS,
+                            ErrorCode.TOPIC_ALREADY_EXISTS,
                             "topic " + topic.name() + " already exists"));
         }
         if (!validateOnly) {
@@ -111,7 +111,7 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
         if (validateOnly) {
             return CompletableFuture.completedFuture(Answer.of(Done.DONE));
         }
-        Rejection refusal;
+        ErrorCode refusal;
         synchronized (this) {
             refusal = nextChangeRefusals.poll();
         }
@@ -127,6 +127,6 @@ abstract class MemoryTopics extends MemoryMetadata implements ClusterAdmin {
     private static <T> CompletableFuture<Answer<T>> unknown(String topic) {
         return CompletableFuture.completedFuture(
                 Answer.refused(
-                        new Rejected(Rejection.UNKNOWN_TOPIC_OR_PARTITION, "no topic " + topic)));
+                        new Rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "no topic " + topic)));
     }
 }

@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What coordinators know of transactions is what a test says; what is open in a partition is what
- * its log in memory has.
+ * A transaction directory in which the test sets the coordinators' state, and open transactions
+ * come from the in-memory logs.
  */
 public final class MemoryTransactionDirectory implements TransactionDirectory {
 
@@ -39,7 +39,7 @@ public final class MemoryTransactionDirectory implements TransactionDirectory {
         return new MemoryTransactionDirectory(cluster, known, other);
     }
 
-    /** Its coordinator knows the transaction from now on. */
+    /** Registers the transaction with its coordinator. */
     public void add(Description transaction) {
         synchronized (known) {
             known.put(transaction.id(), transaction);
@@ -85,7 +85,7 @@ public final class MemoryTransactionDirectory implements TransactionDirectory {
                                 ? denied()
                                 : found == null
                                         ? Answer.refused(
-                                                Rejection.TRANSACTIONAL_ID_NOT_FOUND, "no " + id)
+                                                ErrorCode.TRANSACTIONAL_ID_NOT_FOUND, "no " + id)
                                         : Answer.of(found));
             }
         }
@@ -94,7 +94,7 @@ public final class MemoryTransactionDirectory implements TransactionDirectory {
 
     private static <T> Answer<T> denied() {
         return Answer.refused(
-                Rejection.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "a right is missing");
+                ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "a right is missing");
     }
 
     @Override

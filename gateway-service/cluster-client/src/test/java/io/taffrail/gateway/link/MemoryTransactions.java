@@ -3,7 +3,7 @@ package io.taffrail.gateway.link;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.BatchWriter;
@@ -21,9 +21,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Transactions over a cluster in memory, with real batches and markers. Each answer is there at
- * once. Refuses what a real coordinator refuses: an identity that another one has followed, and
- * sequences with a gap.
+ * Transactions on an in-memory cluster, with real batches and markers. Every call completes
+ * immediately. Like a real coordinator, it rejects fenced producers and sequence gaps.
  */
 public final class MemoryTransactions implements Transactions {
 
@@ -34,7 +33,10 @@ public final class MemoryTransactions implements Transactions {
     private final GroupCalls groups;
     private final Map<String, Producer> producers = new HashMap<>();
 
-    /** The first offsets of batches that no one may read: those of open and aborted ones. */
+    /**
+     * The base offsets of the batches of open and aborted transactions, which consumers must not
+     * see.
+     */
     private final Map<TopicPartition, Set<Long>> hidden = new HashMap<>();
 
     private long producerIds = 9_000;
@@ -45,7 +47,10 @@ public final class MemoryTransactions implements Transactions {
         final Map<TopicPartition, Integer> sequences = new HashMap<>();
         final Map<String, Map<TopicPartition, Long>> offsets = new TreeMap<>();
 
-        /** How the last one ended, for who did not hear it; null when it is another's by now. */
+        /**
+         * The outcome of the last transaction, for a retry after a lost response; null once the
+         * producer is fenced.
+         */
         Boolean lastEnd;
 
         Producer(ProducerIdentity identity) {
@@ -81,7 +86,7 @@ public final class MemoryTransactions implements Transactions {
         producers.keySet().stream().sorted().forEach(this::timeOut);
     }
 
-    /** The coordinator gives a transaction up that takes too long. */
+    /** Aborts a transaction as the coordinator does after its timeout. */
     public synchronized void timeOut(String transactionalId) {
         Producer producer = producers.get(transactionalId);
         if (producer != null && !producer.written.isEmpty()) {
@@ -97,13 +102,13 @@ public final class MemoryTransactions implements Transactions {
         var header = new BatchHeader().wrap(batch, batch.position());
         var sender = new ProducerIdentity(header.producerId(), header.producerEpoch());
         if (producer == null || !producer.identity.equals(sender) || !header.isTransactional()) {
-            return done(Answer.refused(Rejection.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
+            return done(Answer.refused(ErrorCode.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
         }
         int next = producer.sequences.getOrDefault(partition, 0);
         if (header.baseSequence() > next) {
             return done(
                     Answer.refused(
-                            Rejection.OUT_OF_ORDER_SEQUENCE_NUMBER,
+                            ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                             header.baseSequence() + " comes after " + next));
         }
         Answer<Produced> answer = cluster.produce(partition, batch, Acks.ALL, timeoutMs).join();
@@ -127,7 +132,7 @@ public final class MemoryTransactions implements Transactions {
             Map<TopicPartition, Long> nextOffsets) {
         Producer producer = producers.get(transactionalId);
         if (producer == null || !producer.identity.equals(sender)) {
-            return done(Answer.refused(Rejection.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
+            return done(Answer.refused(ErrorCode.INVALID_PRODUCER_EPOCH, "fenced: " + sender));
         }
         producer.offsets.computeIfAbsent(group, _ -> new HashMap<>()).putAll(nextOffsets);
         return done(Answer.of(GroupCalls.Committed.DONE));
@@ -138,13 +143,13 @@ public final class MemoryTransactions implements Transactions {
             String transactionalId, ProducerIdentity sender, boolean isCommitted) {
         Producer producer = producers.get(transactionalId);
         if (producer == null) {
-            return done(Answer.refused(Rejection.INVALID_PRODUCER_ID_MAPPING, "not known"));
+            return done(Answer.refused(ErrorCode.INVALID_PRODUCER_ID_MAPPING, "not known"));
         }
         boolean isRepeated =
                 producer.identity.epoch() == sender.epoch() + 1
                         && Boolean.valueOf(isCommitted).equals(producer.lastEnd);
         if (!isRepeated && !producer.identity.equals(sender)) {
-            return done(Answer.refused(Rejection.PRODUCER_FENCED, "fenced: " + sender));
+            return done(Answer.refused(ErrorCode.PRODUCER_FENCED, "fenced: " + sender));
         }
         if (!isRepeated) {
             finish(producer, isCommitted);
@@ -186,7 +191,7 @@ public final class MemoryTransactions implements Transactions {
         return batch.build();
     }
 
-    /** A record that readers of committed records see. */
+    /** A record that {@code read_committed} consumers see. */
     public record Committed(long offset, String key, String value) {}
 
     public synchronized List<Committed> committed(TopicPartition partition) {

@@ -3,7 +3,7 @@ package io.taffrail.gateway.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.link.PartitionReader.Fetched;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -62,8 +62,8 @@ class ReadCursorTest {
                         return CompletableFuture.completedFuture(
                                 Answer.refused(
                                         asked.isEmpty()
-                                                ? Rejection.OFFSET_OUT_OF_RANGE
-                                                : Rejection.LEADER_NOT_AVAILABLE,
+                                                ? ErrorCode.OFFSET_OUT_OF_RANGE
+                                                : ErrorCode.LEADER_NOT_AVAILABLE,
                                         "moved"));
                     }
 
@@ -105,12 +105,12 @@ class ReadCursorTest {
 
     @Test
     void aReadOutlastsAnElectionButNotADeletion() {
-        ReadCursor cursor = at(3, Answer.refused(Rejection.NOT_LEADER_OR_FOLLOWER, ""));
+        ReadCursor cursor = at(3, Answer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, ""));
         responses.addAll(
                 List.of(
                         empty(-1),
                         empty(3),
-                        Answer.refused(Rejection.UNKNOWN_TOPIC_ID, ""),
+                        Answer.refused(ErrorCode.UNKNOWN_TOPIC_ID, ""),
                         empty(3)));
 
         assertThat(cursor.next(1)).isInstanceOf(Read.CaughtUp.class);

@@ -2,7 +2,7 @@ package io.taffrail.gateway.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class RejectionTest {
 
     @Test
-    void whatIsRetriableAgreesWithKafkasClientExceptForDamage() {
+    void retriableErrorsMatchKafkasClientExceptForCorruption() {
         assertThat(
-                        Stream.of(Rejection.values())
+                        Stream.of(ErrorCode.values())
                                 .filter(reason ->
                                         reason.isRetriable()
                                                 != Errors.valueOf(reason.name()).exception()
                                                         instanceof RetriableException))
-                .containsExactly(Rejection.CORRUPT_MESSAGE);
+                .containsExactly(ErrorCode.CORRUPT_MESSAGE);
     }
 }

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Transactions in the logs of a {@link MemoryCluster}, as their batches and markers tell them. */
+/**
+ * Derives the transactions in the logs of a {@link MemoryCluster} from their batches and markers.
+ */
 public final class TransactionalLog {
 
     private static final byte COMMIT = 1;
@@ -54,7 +56,7 @@ public final class TransactionalLog {
         return open(batches).values().stream().mapToLong(Long::longValue).min().orElse(endOffset);
     }
 
-    /** Those that have records or their end from that offset on. */
+    /** The aborted transactions that have records or a marker at or after the offset. */
     static List<Aborted> aborted(List<ByteBuffer> batches, long fromOffset) {
         List<Aborted> aborted = new ArrayList<>();
         follow(batches, fromOffset, new HashMap<>(), aborted);

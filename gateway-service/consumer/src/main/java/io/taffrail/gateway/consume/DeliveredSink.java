@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a member's partitions what its stream has handed to the connection, and holds back the
- * records of revoked partitions. Owned by the thread of the subscription.
+ * Records in a member's partitions what its stream has passed to the connection, and holds back the
+ * records of revoked partitions. Owned by the subscription's thread.
  */
 final class DeliveredSink implements RecordSink {
     private static final long FLUSH_NS = 200_000_000L;

@@ -22,12 +22,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer's {@code from} meant when it subscribed. Its partitions are assigned later, and
- * resolving {@code latest} only then would skip the records in between. Any thread.
+ * The offsets that a consumer's {@code from} resolved to when it subscribed. Its partitions are
+ * assigned later, and resolving {@code latest} only then would skip the records in between.
+ * Thread-safe.
  */
 public final class FirstOffsets {
     /**
-     * Enough for the leaders of a new topic. A partition that is offline must not reject a member.
+     * Enough for a new topic to get leaders. An offline partition must not cause a member to be
+     * rejected.
      */
     private static final int ATTEMPTS_MAX = 6;
 

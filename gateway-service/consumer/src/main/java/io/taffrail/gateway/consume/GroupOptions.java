@@ -5,20 +5,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a subscriber takes part in a group.
- *
- * @param acknowledgesItself whether positions are committed when the subscriber says so, and not
- *     when it has read its records
+ * A subscriber's group options.
+ * @param acknowledgesItself whether offsets are committed when the subscriber acknowledges them,
+ * rather than when it has read the records
  */
 public record GroupOptions(String group, boolean acknowledgesItself) {
 
-    /** Where members begin by default: at the committed offset, or without one at the end. */
+    /**
+     * The default start position of a member: the committed offset, or the log end if there is
+     * none.
+     */
     public static final String COMMITTED = "committed";
 
     /**
-     * Where a member begins that has no committed offset.
-     *
-     * @throws IllegalArgumentException when a group cannot begin there
+     * Validates the start position for a member without a committed offset.
+     * @throws IllegalArgumentException if a group cannot start there
      */
     public static StartPosition checked(StartPosition from) {
         if (from instanceof StartPosition.Table) {
@@ -30,13 +31,12 @@ public record GroupOptions(String group, boolean acknowledgesItself) {
     }
 
     /**
-     * Reads the options of a subscriber about its group.
-     *
+     * Parses a subscriber's group options.
      * @param group empty for none
      * @param ack {@code auto}, {@code manual}, or empty for auto
-     * @param partitions the partitions that it names
-     * @return null when there is no group
-     * @throws IllegalArgumentException naming what can be given
+     * @param partitions the partitions that it requested
+     * @return null if there is no group
+     * @throws IllegalArgumentException with a message that lists the valid values
      */
     public static @Nullable GroupOptions parse(String group, String ack, List<Integer> partitions) {
         if (group.isEmpty()) {

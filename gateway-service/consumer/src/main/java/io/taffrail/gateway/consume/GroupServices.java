@@ -13,10 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members of groups work with.
- *
- * @param loop takes the turns of all members
- * @param ids new random ids
+ * The services that group members use.
+ * @param loop runs the tasks of all members
+ * @param ids generates random ids
  */
 public record GroupServices(
         GroupCalls calls,
@@ -46,7 +45,10 @@ public record GroupServices(
         return new ReaderStart.Member(group, firstOffsets, credit);
     }
 
-    /** A stream of the partitions that the group assigns; runs when its {@code start} is called. */
+    /**
+     * Creates a stream of the partitions that the group assigns. It runs when its {@code start} is
+     * called.
+     */
     public GroupSubscription open(
             SubscribeOptions options,
             ReaderStart.Member start,

@@ -15,7 +15,7 @@ import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscription;
 import io.taffrail.gateway.stream.SubscriptionRunner;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,15 +32,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A stream of the records of those partitions that a group assigns to this member. A record counts
- * as acknowledged when the sink reports it as read, or when the subscriber says so.
+ * Streams the records of the partitions that a group assigns to this member. A record counts as
+ * acknowledged when the sink reports it as read, or when the subscriber acknowledges it.
  */
 public final class GroupSubscription {
-    /** How long the last records may take to be read before the member leaves. */
+    /** How long the member waits for its last records to be read before it leaves. */
     private static final long LAST_READ_MS = 1_000;
 
     /**
-     * Longer than the session of the client's earlier connection, which may still have its
+     * Longer than the session of the client's previous connection, which may still own its
      * partitions.
      */
     private static final long CURSOR_MS = 120_000;
@@ -59,12 +59,12 @@ public final class GroupSubscription {
     private boolean hasCursor;
 
     /**
-     * Tells the subscriber which partitions it reads. On the thread of the stream, between two
-     * chunks: the records of a partition come after its assignment, and none after its revocation.
+     * Notifies the subscriber of its assignment. Called on the stream's thread, between two chunks:
+     * a partition's records come after its assignment, and none come after its revocation.
      */
     public interface Notices {
         /**
-         * @param position of all partitions that it has now
+         * @param position the position in all currently assigned partitions
          */
         void assigned(Set<TopicPartition> partitions, ResumeToken position);
 
@@ -123,9 +123,9 @@ public final class GroupSubscription {
     }
 
     /**
-     * Takes part until it is stopped or cannot continue; then commits and leaves.
-     *
-     * @return completes when it has left; with an {@link IOException} when the receiver is gone
+     * Runs until it is stopped or cannot continue, then commits and leaves the group.
+     * @return completes when it has left; fails with an {@link IOException} if the receiver has
+     * disconnected
      */
     public CompletableFuture<Void> start() {
         CompletableFuture<Void> left = services.streams().opened(this::stop);
@@ -159,7 +159,7 @@ public final class GroupSubscription {
         return over;
     }
 
-    /** Ends the subscription soon. Any thread. */
+    /** Requests the subscription to stop. Any thread. */
     public void stop() {
         stopped.complete(null);
         runner.stop();
@@ -210,8 +210,8 @@ public final class GroupSubscription {
     }
 
     /**
-     * Commits what the subscriber has processed: everything up to these offsets, included. An error
-     * for one partition does not affect the others.
+     * Commits everything up to and including these offsets. An error for one partition does not
+     * affect the others.
      */
     public CompletableFuture<Answer<Committed>> acknowledge(Map<TopicPartition, Long> lastOffsets) {
         List<Mark> marks = new ArrayList<>();
@@ -238,7 +238,8 @@ public final class GroupSubscription {
     }
 
     /**
-     * The subscriber may have the record from an earlier connection, but not if it does not exist.
+     * The subscriber may have received the record on an earlier connection, so the only check is
+     * that it exists.
      */
     private <T> CompletableFuture<Answer<T>> ifWritten(
             TopicPartition partition, long last, Supplier<CompletableFuture<Answer<T>>> next) {
@@ -252,7 +253,7 @@ public final class GroupSubscription {
                                         ? next.get()
                                         : CompletableFuture.completedFuture(
                                                 Answer.refused(
-                                                        Rejection.OFFSET_OUT_OF_RANGE,
+                                                        ErrorCode.OFFSET_OUT_OF_RANGE,
                                                         "offset "
                                                                 + last
                                                                 + " of "
@@ -269,7 +270,7 @@ public final class GroupSubscription {
 
     /**
      * Runs a transaction that commits offsets of this group, after the member's earlier commits and
-     * only while it has the partitions.
+     * only while it owns the partitions.
      */
     public <T> CompletableFuture<Answer<T>> transact(
             Map<TopicPartition, Long> nextOffsets,
@@ -304,19 +305,19 @@ public final class GroupSubscription {
                 .thenCompose(response -> response.thenRequest(_ -> result));
     }
 
-    /** Whether the member has that partition now. */
+    /** Whether the member currently owns the partition. */
     public boolean has(TopicPartition partition) {
         return partitions.position(partition) != null;
     }
 
-    /** The partitions that it reads now. */
+    /** The partitions that it is currently reading. */
     public List<TopicPartition> reading() {
         return partitions.where(lease -> lease.phase == Lease.Phase.READING).stream()
                 .map(lease -> lease.partition)
                 .toList();
     }
 
-    /** Continues at these offsets, which may also move the committed ones back. */
+    /** Seeks to these offsets, which may also move the committed offsets back. */
     public void seek(Map<TopicPartition, Long> offsets) {
         runner.tell(_ -> {
             subscription.seek(offsets);
@@ -329,7 +330,7 @@ public final class GroupSubscription {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** Passes the member's events to the thread of the stream, in their order. */
+    /** Passes the member's events to the stream's thread, in order. */
     private final class Streaming implements Transport {
         /**
          * The client may still acknowledge records of a deleted topic, which look like the new
@@ -341,7 +342,7 @@ public final class GroupSubscription {
             if (partitions.replacesDeleted(partition, topicId)) {
                 objection =
                         new Rejected(
-                                Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic " + partition.topic() + " was deleted");
             } else if (options.onReset() == OnReset.CLOSE
                     && options.from() instanceof StartPosition.At at) {

@@ -4,9 +4,9 @@ import io.taffrail.gateway.link.TopicPartition;
 import java.util.UUID;
 
 /**
- * One partition of a member, from its assignment until its release. A later assignment of the same
- * partition is another lease, so a late event of an earlier one changes nothing. Only {@link
- * MemberPartitions} changes it.
+ * A member's ownership of one partition, from assignment until release. A later assignment of the
+ * same partition is a new lease, so a late event for an earlier one changes nothing. Only {@link
+ * MemberPartitions} modifies it.
  */
 final class Lease {
     static final long UNKNOWN = -1;
@@ -16,22 +16,22 @@ final class Lease {
 
     Phase phase = Phase.LOCATING;
 
-    /** Whether the log no longer had the position, so that the committed offset is of no use. */
+    /** Whether the position was out of range, so that the committed offset cannot be used. */
     boolean isOutOfRange;
 
     /** Whether the client has been given records, or has chosen a position. */
     boolean isUsed;
 
-    /** Whether the client commits it in transactions. */
+    /** Whether the client commits its offsets in transactions. */
     boolean isTransactional;
 
     /** Counts the seeks, so that what was sent before one is not acknowledged after it. */
     int seeks;
 
-    /** After everything that the transport was given, including offsets without a record. */
+    /** The offset after everything passed to the transport, including offsets without a record. */
     long position = UNKNOWN;
 
-    /** After the last record that the transport was given. */
+    /** The offset after the last record passed to the transport. */
     long recordsEnd = UNKNOWN;
 
     /** Where reading started, or the offset of the last seek. */
@@ -39,15 +39,15 @@ final class Lease {
 
     long acknowledged = UNKNOWN;
 
-    /** The offset of the last transaction that was committed, and of the lowest that has failed. */
+    /** The offset of the last committed transaction, and the lowest offset of a failed one. */
     long transacted = UNKNOWN;
 
     long failed = UNKNOWN;
 
-    /** The offset that the group should have. */
+    /** The offset to commit. */
     long target = UNKNOWN;
 
-    /** The offset that the group is known to have. */
+    /** The offset that is known to be committed. */
     long committed = UNKNOWN;
 
     enum Phase {
@@ -72,7 +72,7 @@ final class Lease {
         return phase.compareTo(Phase.STOPPING) >= 0;
     }
 
-    /** A position of a lease, which is void after a seek. */
+    /** A position in a lease. A seek invalidates it. */
     record Mark(Lease lease, int seeks, long offset) {
         Mark at(long otherOffset) {
             return new Mark(lease, seeks, otherOffset);

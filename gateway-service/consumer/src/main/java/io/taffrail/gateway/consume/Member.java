@@ -9,7 +9,7 @@ import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,7 +33,10 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     /** How long a client may still acknowledge after it has read a revocation. */
     static final long GRACE_MS = 5_000;
 
-    /** How long it may take to read one. Both together are below the rebalance timeout. */
+    /**
+     * How long a client may take to read a revocation. Together with the grace period, it is below
+     * the rebalance timeout.
+     */
     private static final long NOTICE_MS = 20_000;
 
     private static final long COMMIT_MS = 500;
@@ -136,7 +139,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
         return released;
     }
 
-    /** Also commits what is acknowledged without a request, at an interval. */
+    /** Also commits acknowledged offsets periodically, without a request. */
     void commitRegularly() {
         services.loop()
                 .schedule(
@@ -156,7 +159,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                 : new Committer(group, membership.id(), membership.epoch());
     }
 
-    /** On the loop. */
+    /** Call it on the loop. */
     void preferCommitted() {
         starts.preferCommitted();
     }
@@ -166,7 +169,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
         services.loop().execute(this::advance);
     }
 
-    /** Commits what is acknowledged. */
+    /** Commits the acknowledged offsets. */
     void commit() {
         services.loop()
                 .execute(() -> {
@@ -197,7 +200,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
 
     static Rejected notAssigned(TopicPartition partition) {
         return new Rejected(
-                Rejection.ILLEGAL_GENERATION,
+                ErrorCode.ILLEGAL_GENERATION,
                 partition
                         + " is not currently assigned to this member, so its offset was not committed; its next owner"
                         + " receives the uncommitted records");
@@ -224,12 +227,12 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                     announced.forEach(lease -> suspended.put(lease.partition, lease));
                     var flushed = new CompletableFuture<Void>();
                     Objects.requireNonNull(membership).suspendUntil(flushed);
-                    // Only now that the leases are released can no further record follow the flush.
+                    // After the leases are released, no more records can follow the flush.
                     flush.get().thenRun(() -> flushed.complete(null));
                 });
     }
 
-    /** Commits what is acknowledged, and leaves the group. Completes within a bounded time. */
+    /** Commits the acknowledged offsets and leaves the group. Completes within a bounded time. */
     CompletableFuture<Void> leave() {
         var left = new CompletableFuture<Void>();
         afterStart(() -> {
@@ -265,7 +268,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
                 });
     }
 
-    /** Takes no further records, and completes when the delivered ones are acknowledged. */
+    /** Takes no more records, and completes when the delivered ones are acknowledged. */
     CompletableFuture<Void> drain() {
         var drained = new CompletableFuture<Void>();
         afterStart(() -> {
@@ -295,7 +298,8 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
     @Override
     public CompletableFuture<?> onRevoked(Set<TopicPartition> revoked) {
         List<Lease> leases = partitions.where(lease -> revoked.contains(lease.partition));
-        // Their start is committed first, or the next owner would take them for added partitions.
+        // Their start offsets are committed first, or the next owner would treat them as added
+        // partitions.
         return lookup.thenCompose(_ -> {
             Revocation revocation = revoke(leases);
             withdraw(leases)
@@ -331,7 +335,7 @@ final class Member implements GroupMember.Listener, MemberCommits.Owner {
         advance();
     }
 
-    /** The transport hears only of leases that it was told to read. */
+    /** The transport is notified only of leases that were announced to it. */
     private CompletableFuture<?> withdraw(List<Lease> leases) {
         List<Lease> known = new ArrayList<>();
         for (Lease lease : leases) {

@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.GroupCalls.Committed;
 import io.taffrail.gateway.link.GroupMember;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +29,7 @@ final class MemberCommits {
     private static final long RETRY_MS = 200;
 
     /**
-     * A waiting client gets the last error after this time; what it acknowledged is still retried.
+     * A waiting client gets the last error after this time. Its acknowledgements are still retried.
      */
     private static final long WAIT_NS = 5_000_000_000L;
 
@@ -55,10 +55,10 @@ final class MemberCommits {
     }
 
     sealed interface Request {
-        /** Commits what is acknowledged, which includes these marks. */
+        /** Commits the acknowledged offsets, which include these marks. */
         record Acknowledged(List<Mark> marks) implements Request {}
 
-        /** Commits offsets of the client's choice. */
+        /** Commits offsets that the client specifies. */
         record Chosen(Map<TopicPartition, Long> offsets, Map<TopicPartition, String> notes)
                 implements Request {}
 
@@ -87,7 +87,7 @@ final class MemberCommits {
         this.owner = owner;
     }
 
-    /** Commits what is acknowledged, and retries while the error is temporary. */
+    /** Commits the acknowledged offsets, and retries transient errors. */
     void request() {
         isWanted = true;
         next();
@@ -103,7 +103,7 @@ final class MemberCommits {
         return isBusy;
     }
 
-    /** Nothing is retried any more. */
+    /** Stops retrying. */
     void close() {
         isClosed = true;
     }
@@ -143,7 +143,7 @@ final class MemberCommits {
             if (partitions.isOfDeleted(mark)) {
                 objection =
                         new Rejected(
-                                Rejection.ILLEGAL_GENERATION,
+                                ErrorCode.ILLEGAL_GENERATION,
                                 "the topic of "
                                         + mark.lease().partition
                                         + " was deleted and recreated, and offset "
@@ -213,7 +213,7 @@ final class MemberCommits {
             if (objection == null && transaction.mustAdvance() && partitions.isProcessed(mark)) {
                 objection =
                         new Rejected(
-                                Rejection.ILLEGAL_GENERATION,
+                                ErrorCode.ILLEGAL_GENERATION,
                                 "offset "
                                         + (mark.offset() - 1)
                                         + " of "
@@ -287,7 +287,10 @@ final class MemberCommits {
         }
     }
 
-    /** The next heartbeat gives a member its new epoch, or takes a deleted topic from it. */
+    /**
+     * The next heartbeat gives a member its new epoch, or revokes the partitions of a deleted
+     * topic.
+     */
     private boolean isRetriable(Rejected why) {
         return switch (why.reason()) {
             case STALE_MEMBER_EPOCH,

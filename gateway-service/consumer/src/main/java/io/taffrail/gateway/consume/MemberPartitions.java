@@ -4,7 +4,7 @@ import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.Lease.Phase;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,9 +16,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one consumer, on any transport: which it has, where it reads, and what may be
- * committed. A commit never passes what was acknowledged, and moves back only after a seek or a
- * withdrawal. No time and no I/O; each method is one step under one lock.
+ * The partitions of one consumer, on any transport: its leases, its positions, and what may be
+ * committed. A commit never passes the acknowledged offset, and moves back only after a seek or
+ * when acknowledgements are undone. It uses no clock and no I/O; each method is atomic under one
+ * lock.
  */
 final class MemberPartitions {
     private final Map<TopicPartition, Lease> leases =
@@ -55,7 +56,7 @@ final class MemberPartitions {
         return !released.getOrDefault(partition, topicId).equals(topicId);
     }
 
-    /** Whether the offset can only be of the deleted topic that this one replaces. */
+    /** Whether the offset must belong to the deleted topic that this one replaces. */
     synchronized boolean isOfDeleted(Mark next) {
         Lease lease = next.lease();
         return replacesDeleted(lease.partition, lease.topicId) && next.offset() > lease.position;
@@ -88,10 +89,9 @@ final class MemberPartitions {
     }
 
     /**
-     * Sets the position that was looked up, unless the lease has one by now.
-     *
-     * @param committed the group's offset, or {@link Lease#UNKNOWN} when it has none
-     * @param commitsFirst whether reading waits until the group has the position
+     * Sets the position that was looked up, unless the lease already has one.
+     * @param committed the group's offset, or {@link Lease#UNKNOWN} if it has none
+     * @param commitsFirst whether reading waits until the position is committed
      */
     synchronized void locate(Lease lease, long position, long committed, boolean commitsFirst) {
         if (lease.phase != Phase.LOCATING) {
@@ -151,7 +151,7 @@ final class MemberPartitions {
         lease.acknowledged = position;
     }
 
-    /** The log does not have the position, so another one must be looked up. */
+    /** The position is out of range, so another one must be looked up. */
     synchronized void relocate(Mark at) {
         if (isCurrent(at) && at.lease().phase == Phase.READING) {
             at.lease().phase = Phase.LOCATING;
@@ -178,9 +178,9 @@ final class MemberPartitions {
     }
 
     /**
-     * The transport was given everything before the position.
-     *
-     * @param recordsEnd after its last record, or {@link Lease#UNKNOWN} when it had none
+     * Records that everything before the position was passed to the transport.
+     * @param recordsEnd the offset after the last record, or {@link Lease#UNKNOWN} if there was
+     * none
      */
     synchronized Mark delivered(Lease lease, long recordsEnd, long position) {
         lease.isUsed |= position != lease.position;
@@ -201,7 +201,10 @@ final class MemberPartitions {
         return isNext;
     }
 
-    /** What was delivered since the mark has not reached the client. */
+    /**
+     * Moves the position back, because the records delivered since the mark have not reached the
+     * client.
+     */
     synchronized void rewind(Mark to) {
         Lease lease = to.lease();
         if (isCurrent(to) && lease.acknowledged < lease.recordsEnd) {
@@ -257,7 +260,7 @@ final class MemberPartitions {
         }
     }
 
-    /** The offsets that the group should have and may not have. */
+    /** The target offsets that are not known to be committed. */
     synchronized List<Mark> uncommitted() {
         return leases.values().stream()
                 .filter(MemberPartitions::isUncommitted)
@@ -285,7 +288,8 @@ final class MemberPartitions {
     }
 
     /**
-     * The client has committed an offset of its choice. Before its first record it starts there.
+     * The client has committed an explicit offset. If it has not received a record yet, it starts
+     * there.
      */
     synchronized void committedByClient(Lease lease, long offset) {
         lease.target = commitsAcknowledged ? offset : Lease.UNKNOWN;
@@ -299,7 +303,7 @@ final class MemberPartitions {
     }
 
     /**
-     * A transaction is to commit an offset. From now on nothing is committed without an
+     * A transaction is about to commit an offset. From then on nothing is committed without an
      * acknowledgement, since such a commit could overwrite the later offset of a transaction.
      */
     synchronized void joinTransaction(Lease lease) {
@@ -307,8 +311,8 @@ final class MemberPartitions {
     }
 
     /**
-     * Whether a transaction with this offset would repeat work. Several of one lease may have the
-     * same offset, unless one of them can be a late one from an earlier assignment.
+     * Whether a transaction with this offset would repeat work. Several transactions of one lease
+     * may have the same offset, unless one of them could be a late one from an earlier assignment.
      */
     synchronized boolean isProcessed(Mark next) {
         Lease lease = next.lease();
@@ -318,7 +322,10 @@ final class MemberPartitions {
                         && (next.offset() != lease.transacted || hasHeld(lease.partition));
     }
 
-    /** Nothing after it is committed until it is repeated, acknowledged or sought. */
+    /**
+     * No later offset is committed until the transaction is retried, its offset is acknowledged, or
+     * the client seeks.
+     */
     synchronized void transactionFailed(Mark next) {
         Lease lease = next.lease();
         lease.failed =
@@ -327,12 +334,14 @@ final class MemberPartitions {
                         : next.offset();
     }
 
-    /** Why the client may not commit that offset, which passes a failed transaction, or null. */
+    /**
+     * Returns a rejection if committing the offset would skip a failed transaction, or else null.
+     */
     synchronized @Nullable Rejected objectionAfterFailure(Mark next) {
         Lease lease = next.lease();
         return lease.failed > lease.acknowledged && next.offset() > lease.failed
                 ? new Rejected(
-                        Rejection.INVALID_TXN_STATE,
+                        ErrorCode.INVALID_TXN_STATE,
                         "the transaction for offset "
                                 + (lease.failed - 1)
                                 + " of "
@@ -348,7 +357,7 @@ final class MemberPartitions {
         lease.committed = offset;
     }
 
-    /** Nothing further may be delivered. */
+    /** No more records may be delivered. */
     synchronized void revoke(Lease lease) {
         if (!lease.isRevoked()) {
             lease.phase = lease.phase == Phase.READING ? Phase.STOPPING : Phase.STOPPED;
@@ -362,13 +371,13 @@ final class MemberPartitions {
         }
     }
 
-    /** Whether a revoked lease expects no further acknowledgement. */
+    /** Whether a revoked lease expects no more acknowledgements. */
     synchronized boolean isSettled(Lease lease) {
         return lease.phase == Phase.RELEASED
                 || lease.phase == Phase.STOPPED && lease.acknowledged >= lease.recordsEnd;
     }
 
-    /** Whether the lease was released before the group had that offset. */
+    /** Whether the lease was released before that offset was committed. */
     synchronized boolean isLostBefore(Mark mark) {
         return mark.lease().phase == Phase.RELEASED && mark.lease().committed < mark.offset();
     }

@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The streams that are being sent, alone or as a member of a group. A gateway that stops ends them
- * and waits until they have ended: a browser then goes on at another gateway, and a group does not
- * wait for a member that is gone. Any thread.
+ * The open streams, with or without a group. On shutdown, a gateway closes them and waits until
+ * they have ended, so that browsers continue at another gateway and groups do not wait for a
+ * missing member. Thread-safe.
  */
 public final class OpenStreams {
 
@@ -16,9 +16,9 @@ public final class OpenStreams {
     private volatile boolean isEnding;
 
     /**
-     * A stream begins; it completes what it gets when it has ended, and has left its group.
-     *
-     * @param stop has it end soon
+     * Registers a stream. The stream completes the returned future when it has ended and left its
+     * group.
+     * @param stop requests the stream to stop
      */
     public CompletableFuture<Void> opened(Runnable stop) {
         var left = new CompletableFuture<Void>();
@@ -39,7 +39,10 @@ public final class OpenStreams {
         return isEnding;
     }
 
-    /** Ends all, also those that begin later, and waits until they have left, or for that long. */
+    /**
+     * Stops all streams, including those that start later, and waits until they have left or the
+     * timeout expires.
+     */
     public void endAll(long timeoutMs) {
         announceEnd();
         open.values().forEach(Runnable::run);

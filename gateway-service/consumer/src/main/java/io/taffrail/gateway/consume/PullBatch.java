@@ -5,10 +5,9 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * The answer to a poll: a JSON array of records. Its memory counts until it is closed.
- *
- * @param number counts the consumer's polls from 1; a client that lost the answer asks for it again
- *     by this number
+ * The response to a poll: a JSON array of records. Its memory stays reserved until it is closed.
+ * @param number counts the consumer's polls from 1; a client that lost the response requests it
+ * again by this number
  */
 public record PullBatch(long number, List<PullPiece> pieces, Runnable onClose)
         implements AutoCloseable {

@@ -2,7 +2,7 @@ package io.taffrail.gateway.consume;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The memory of all polls that are being answered. Any thread. */
+/** The memory limit shared by all polls in progress. Thread-safe. */
 final class PullBudget {
 
     private final long bytesMax;
@@ -13,13 +13,12 @@ final class PullBudget {
     }
 
     /**
-     * Takes that much memory, if it is available.
-     *
-     * @param ownBytes what the caller holds and cannot answer without
+     * Reserves memory, if it is available.
+     * @param ownBytes memory that the caller already holds and needs for its response
      */
     boolean take(long bytes, long ownBytes) {
         long all = takenBytes.addAndGet(bytes);
-        // A single poll may exceed the bound: otherwise a larger record could never be read.
+        // A single poll may exceed the limit, or a larger record could never be read.
         if (all > bytesMax && all > bytes + ownBytes) {
             takenBytes.addAndGet(-bytes);
             return false;

@@ -11,7 +11,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Sleeper;
@@ -62,7 +62,7 @@ public final class PullConsumer {
     private boolean isOver;
 
     /**
-     * @param owner who has made it, and alone may use it
+     * @param owner its creator, who alone may use it
      */
     PullConsumer(
             GroupServices services,
@@ -96,16 +96,15 @@ public final class PullConsumer {
     }
 
     /**
-     * The next request is from there: its sender may have signed in anew.
-     *
-     * @throws PullRefused when it is not the owner
+     * Updates the caller for a new request, because the sender may have reauthenticated.
+     * @throws PullRefused if the sender is not the owner
      */
     synchronized void usedBy(CallerAccess sender) {
         Principal owner = caller.caller().principal();
         if (!owner.equals(sender.caller().principal())) {
             throw PullRefused.by(
                     new Rejected(
-                            Rejection.GROUP_AUTHORIZATION_FAILED,
+                            ErrorCode.GROUP_AUTHORIZATION_FAILED,
                             "consumer "
                                     + name
                                     + " of group "
@@ -126,7 +125,7 @@ public final class PullConsumer {
         }
     }
 
-    /** From now on it reads these, if its owner may. */
+    /** Checks that the owner may read these topics, and uses them for later permission checks. */
     private void require(List<String> topics) {
         var wanted = new ReadRight(caller, topics, group);
         Rejected objection = wanted.objection();
@@ -136,7 +135,7 @@ public final class PullConsumer {
         right = wanted;
     }
 
-    /** Subscribes to these topics as a member of the group, in place of those before. */
+    /** Subscribes to these topics as a member of the group, replacing the previous subscription. */
     public synchronized void subscribe(List<String> topics) {
         requireNotAssigned();
         require(topics);
@@ -145,9 +144,7 @@ public final class PullConsumer {
         join(List.copyOf(topics));
     }
 
-    /**
-     * The same for all topics that match, also those that are created later; not for internal ones.
-     */
+    /** Subscribes to all matching topics, including those created later, except internal topics. */
     public synchronized void subscribe(TopicPattern topicPattern) {
         requireNotAssigned();
         MetadataImage image = services.subscriptions().image();
@@ -244,7 +241,7 @@ public final class PullConsumer {
         return new PullSource(services, options, group, topics, first, wake);
     }
 
-    /** Reads nothing any more; gives up a subscription and assignments. */
+    /** Removes the subscription or the assignments. */
     public synchronized void unsubscribe() {
         requireAlive();
         if (source != null) {
@@ -261,7 +258,7 @@ public final class PullConsumer {
         return source == null ? List.of() : source.topics();
     }
 
-    /** What the consumer reads now. */
+    /** The consumer's current assignment. */
     public synchronized Set<TopicPartition> assignment() {
         requireAlive();
         return source == null ? Set.of() : source.assignment();
@@ -283,11 +280,11 @@ public final class PullConsumer {
         return now;
     }
 
-    /** The present source of records, even if it cannot deliver any. */
+    /** The current source of records, even if it cannot deliver any. */
     private synchronized PullSource reading() {
         requireAlive();
         follow();
-        // A right may have been withdrawn during a long poll.
+        // A permission may have been revoked during a long poll.
         Rejected objection = right.objection();
         if (objection != null) {
             throw PullRefused.by(objection);
@@ -307,12 +304,11 @@ public final class PullConsumer {
     }
 
     /**
-     * The next records; waits for the first of them.
-     *
-     * @param retry the number that this batch is to have: the last one's gives the same records
-     *     again, the one after it the next; null for the next in any case
+     * Returns the next records, and waits for the first of them.
+     * @param retry the requested batch number: the last number returns the same records again, and
+     * the following number returns the next ones; null always returns the next ones
      * @param isDisconnected whether the client has closed the request; the poll then takes no
-     *     records
+     * records
      */
     public PullBatch poll(
             long timeoutMs, long bytesMax, @Nullable Long retry, BooleanSupplier isDisconnected)
@@ -343,27 +339,26 @@ public final class PullConsumer {
         given(
                 response.getNow(
                         Answer.refused(
-                                Rejection.REQUEST_TIMED_OUT,
+                                ErrorCode.REQUEST_TIMED_OUT,
                                 "the commit of group " + group + " timed out")));
     }
 
-    /** A consumer that reads nothing may still commit, as a client that is not a member. */
+    /** A consumer without partitions may still commit, as a client that is not a member. */
     private synchronized PullSource sourceOrNone() {
         requireAlive();
         PullSource now = source;
         return now == null ? newSource(List.of()) : now;
     }
 
-    /** What the group has committed of these. */
+    /** The group's committed offsets for these partitions. */
     public Map<TopicPartition, Position> committed(List<TopicPartition> partitions) {
         requireAlive();
         return given(services.calls().positions(group, partitions).join());
     }
 
     /**
-     * Continues at these offsets.
-     *
-     * @param waitMs how long a partition that is not assigned may take to be
+     * Seeks to these offsets.
+     * @param waitMs how long to wait for a partition to be assigned
      */
     public void seek(Map<TopicPartition, Long> offsets, long waitMs) throws InterruptedException {
         if (!awaitUntil(() -> reading().assignment().containsAll(offsets.keySet()), waitMs)) {
@@ -409,9 +404,8 @@ public final class PullConsumer {
     }
 
     /**
-     * Ends for good; waiting polls are refused.
-     *
-     * @param isWanted whether its client says so
+     * Closes the consumer permanently. Waiting polls are rejected.
+     * @param isWanted whether the client requested it
      */
     CompletableFuture<?> end(boolean isWanted) {
         PullSource last;

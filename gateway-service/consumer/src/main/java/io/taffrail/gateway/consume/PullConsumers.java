@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The pull consumers of this gateway; those without requests are removed after a while. */
+/** The pull consumers of this gateway. Idle consumers are removed after a timeout. */
 public final class PullConsumers {
 
     private static final long CLOSE_MS = 2_000;
@@ -50,30 +50,28 @@ public final class PullConsumers {
         this.budget = new PullBudget(limits.bytesMax());
     }
 
-    /** How many there are. */
     public int count() {
         return count.get();
     }
 
-    /** How many there may be. */
     public int countMax() {
         return limits.instancesMax();
     }
 
-    /** How many have been refused because there were as many as there may be. */
+    /** How many instances were rejected because the limit was reached. */
     public long refusedCount() {
         return refusedCount.get();
     }
 
-    /** The memory of polls that are being answered. */
+    /** The memory used by polls in progress. */
     public long takenBytes() {
         return budget.takenBytes();
     }
 
     /**
-     * @param owner alone may use it
-     * @param name unique within the group, or null for one that is
-     * @throws PullRefused when the name is taken or there are too many
+     * @param owner the only user who may use it
+     * @param name unique within the group, or null to generate one
+     * @throws PullRefused if the name is taken or the instance limit is reached
      */
     public PullConsumer create(
             CallerAccess owner, String group, @Nullable String name, PullOptions options) {
@@ -97,7 +95,7 @@ public final class PullConsumers {
         return consumer;
     }
 
-    /** The refusal of a name that is taken, here or on another gateway. */
+    /** The error for a name that is already in use, here or on another gateway. */
     public static PullRefused exists(String group, String name) {
         return PullRefused.of(
                 Reason.EXISTS,
@@ -114,7 +112,7 @@ public final class PullConsumers {
     }
 
     /**
-     * @throws PullRefused when it is not here, or another user's
+     * @throws PullRefused if it is not on this gateway, or belongs to another user
      */
     public Use use(CallerAccess caller, String group, String name) {
         Instance instance = instances.get(new Key(group, name));
@@ -139,8 +137,7 @@ public final class PullConsumers {
 
     /**
      * Commits the processed offsets, and leaves the group.
-     *
-     * @throws PullRefused when it is not here, or another user's
+     * @throws PullRefused if it is not on this gateway, or belongs to another user
      */
     public void delete(CallerAccess caller, String group, String name) {
         use(caller, group, name).close();
@@ -166,7 +163,7 @@ public final class PullConsumers {
                         + " s without use");
     }
 
-    /** Ends those that were not used for too long; called about once a second. */
+    /** Closes idle consumers. Called about once a second. */
     public void tick() {
         long nowNs = services.clock().nanoTime();
         instances.forEach((key, instance) -> {

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a poll has found so far, under its own bound and under that of all polls. Belongs to one
- * poll's thread.
+ * The records that a poll has collected, within its own limit and the limit shared by all polls.
+ * Owned by the poll's thread.
  */
 final class PullGathering {
 
@@ -35,14 +35,13 @@ final class PullGathering {
     }
 
     /**
-     * Takes of the chunk's records what has room, and one at least if there is nothing yet.
-     *
-     * @param endOffset takes no record from there on
-     * @return the offset after what was taken
+     * Adds the chunk's records that fit, and at least one if the poll is still empty.
+     * @param endOffset the exclusive upper limit of the offsets
+     * @return the offset after the last added record
      */
     long add(FetchedChunk chunk, long position, long endOffset) throws CorruptBatchException {
         long reserved = chunk.heapBytes();
-        // A repeated batch has a given end, and cannot be shortened.
+        // A repeated batch has a fixed end, and cannot be shortened.
         if (!budget.take(reserved, endOffset == Long.MAX_VALUE ? 0 : takenBytes)) {
             isOverBudget = true;
             isFull = true;
@@ -89,7 +88,7 @@ final class PullGathering {
         return isFull;
     }
 
-    /** Whether it is full because the memory of all polls is taken. */
+    /** Whether it is full because the shared memory limit is reached. */
     boolean isOverBudget() {
         return isOverBudget;
     }
@@ -98,12 +97,12 @@ final class PullGathering {
         return failure;
     }
 
-    /** The size of the records that were taken. */
+    /** The size of the collected records. */
     long bytes() {
         return bytes;
     }
 
-    /** The memory to give back. */
+    /** The memory to release. */
     long takenBytes() {
         return takenBytes;
     }

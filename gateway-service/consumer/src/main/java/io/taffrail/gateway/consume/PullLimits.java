@@ -1,10 +1,9 @@
 package io.taffrail.gateway.consume;
 
 /**
- * Bounds on the pull consumers of one gateway.
- *
- * @param instancesMax how many there may be
- * @param bytesMax the records, as they are sent, of all polls that are being answered
- * @param idleMs after how long without a request an instance goes
+ * Limits on the pull consumers of one gateway.
+ * @param instancesMax the maximum number of instances
+ * @param bytesMax the encoded size of the records in all polls in progress
+ * @param idleMs how long an instance is kept without a request
  */
 public record PullLimits(int instancesMax, long bytesMax, long idleMs) {}

@@ -7,14 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a pull consumer.
- *
- * @param format how keys and values are written
- * @param reset where to begin in a partition of which the group has committed nothing
- * @param commitsItself whether what was delivered is committed once the next poll arrives
- * @param bytesMin a poll that has time left waits for that much; 1 for any record
- * @param timeoutMs how long a poll waits if it does not say
- * @param offsets what the committed offsets of the client mean
- * @param isolation what it sees of transactions
+ * @param format how keys and values are encoded
+ * @param reset where to start in a partition without a committed offset
+ * @param commitsItself whether delivered records are committed when the next poll arrives
+ * @param bytesMin the size that a poll waits for until its timeout; 1 for any record
+ * @param timeoutMs the default timeout of a poll
+ * @param offsets how the client's committed offsets are interpreted
+ * @param isolation its isolation level
  */
 public record PullOptions(
         DataFormat format,
@@ -25,11 +24,14 @@ public record PullOptions(
         Offsets offsets,
         Isolation isolation) {
 
-    /** What a client means by the offset that it commits; what is stored is always the next one. */
+    /**
+     * How an offset that the client commits is interpreted. The stored offset is always that of the
+     * next record.
+     */
     public enum Offsets {
-        /** The last record that it has processed, as Confluent's proxy takes it. */
+        /** The last processed record, as in Confluent's REST Proxy. */
         OF_LAST_PROCESSED,
-        /** The record to go on with, as Strimzi's bridge and Kafka itself take it. */
+        /** The next record to process, as in Strimzi's bridge and Kafka itself. */
         OF_NEXT
     }
 
@@ -37,7 +39,7 @@ public record PullOptions(
     public enum Reset {
         EARLIEST,
         LATEST,
-        /** Nowhere: the client chooses the position. */
+        /** No reset: the client chooses the position. */
         NONE;
 
         @Nullable StartPosition position() {

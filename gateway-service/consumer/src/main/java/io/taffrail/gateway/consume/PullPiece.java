@@ -4,8 +4,8 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.EncodedRecords;
 
 /**
- * A run of records of one partition, as they are sent. It covers every offset from {@code
- * fromOffset} up to but without {@code nextOffset}; there need not be a record at each.
+ * Consecutive encoded records of one partition. It covers the offsets from {@code fromOffset} to
+ * {@code nextOffset}, exclusive; some may have no record.
  */
 record PullPiece(
         TopicPartition partition,

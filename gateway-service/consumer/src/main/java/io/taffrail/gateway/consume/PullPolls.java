@@ -4,7 +4,7 @@ import io.taffrail.gateway.consume.Lease.Mark;
 import io.taffrail.gateway.consume.PullRefused.Reason;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,9 +23,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The polls of one pull consumer, which take turns. A client can repeat a poll by its number until
- * the next one. The records of a poll count as processed only when the next one comes, so a lost
- * answer loses no record. Only offsets are kept, and a repeated batch is read from the log again.
+ * Runs the polls of one pull consumer, one at a time. A client can repeat a poll by its number
+ * until the next poll. The records of a poll count as processed only when the next one arrives, so
+ * a lost response loses no record. Only offsets are kept, and a repeated batch is read from the log
+ * again.
  */
 final class PullPolls {
 
@@ -46,19 +47,19 @@ final class PullPolls {
     /** The number of a batch that could not be written and is not rewound yet, or 0. */
     private final AtomicLong unsentNumber = new AtomicLong();
 
-    // Guarded by the turn.
+    // Guarded by {@code turn}.
     private PullReader reader;
     private Set<UUID> topicIds = Set.of();
     private long number;
     private List<Range> lastBatch = List.of();
     private CountDownLatch lastResponse = new CountDownLatch(0);
 
-    /** What the last batch covered of one partition. */
+    /** The range of one partition in the last batch. */
     private record Range(PullSource source, Mark from, long to) {}
 
     /**
-     * @param source what to read from now; throws when there is nothing
-     * @param wake gets a permit when there may be more
+     * @param source supplies the current source; throws if there is none
+     * @param wake gets a permit when there may be more records
      */
     PullPolls(
             GroupServices services,
@@ -85,17 +86,16 @@ final class PullPolls {
     }
 
     /**
-     * The next records; waits for the first of them.
-     *
-     * @param retry the number that this batch is to have: the last one's gives the same records
-     *     again, the one after it the next; null for the next in any case
+     * Returns the next records, and waits for the first of them.
+     * @param retry the requested batch number: the last number returns the same records again, and
+     * the following number returns the next ones; null always returns the next ones
      * @param isDisconnected whether the client has closed the request; the poll then takes no
-     *     records
+     * records
      */
     PullBatch poll(
             long timeoutMs, long bytesMax, @Nullable Long retry, BooleanSupplier isDisconnected)
             throws InterruptedException {
-        // The client has probably closed the poll that has the turn.
+        // The client has probably closed the poll that holds the lock.
         wake.release();
         if (!turn.tryLock(timeoutMs + TURN_MS, TimeUnit.MILLISECONDS)) {
             throw PullRefused.of(
@@ -237,18 +237,18 @@ final class PullPolls {
     }
 
     /**
-     * The poll waits while a leader is elected. A lasting error is reported only when there are no
+     * The poll waits while a leader is elected. A permanent error is reported only if there are no
      * records.
      */
     private void refuse(PullGathering gathering, boolean isMember, boolean isAtEnd) {
         Rejected failure = gathering.failure();
         boolean isLasting =
                 failure != null
-                        && (failure.reason() == Rejection.CORRUPT_MESSAGE
-                                || failure.reason() == Rejection.TOPIC_AUTHORIZATION_FAILED);
+                        && (failure.reason() == ErrorCode.CORRUPT_MESSAGE
+                                || failure.reason() == ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         boolean isGone =
                 failure != null
-                        && failure.reason() == Rejection.UNKNOWN_TOPIC_OR_PARTITION
+                        && failure.reason() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
                         && !isMember;
         if (failure != null && gathering.bytes() == 0 && (isLasting || isAtEnd && isGone)) {
             throw PullRefused.by(failure);

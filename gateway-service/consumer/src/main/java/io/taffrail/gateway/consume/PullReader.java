@@ -10,7 +10,7 @@ import io.taffrail.gateway.stream.ChunkReader;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Turns;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,19 +33,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class PullReader {
 
-    /** Small, since every partition may bring that much at once. */
+    /** Small, since every partition may return that much at once. */
     private static final int PROBE_BYTES = 64 * 1024;
 
     /**
-     * What the probes of one poll may keep. A partition that brings more is fetched again in its
-     * turn.
+     * How much the probes of one poll may retain. A partition that returns more is fetched again in
+     * its turn.
      */
     private static final int KEPT_BYTES_MAX = 256 * 1024;
 
     private static final int FETCH_BYTES = 1024 * 1024;
     private static final int LONG_WAIT_MS_MAX = 5_000;
 
-    /** How long the answer waits for further leaders, so that it can contain their records. */
+    /** How long the response waits for additional leaders, so that it can include their records. */
     private static final int PROMPT_MS = 500;
 
     private static final long RETRY_NS = 100_000_000;
@@ -63,14 +63,14 @@ final class PullReader {
     private final Turns turns = new Turns();
 
     /**
-     * A fetch in flight, or one whose answer was not used yet; empty when its records were not
-     * kept.
+     * A fetch that is in flight or whose result is not used yet. The result is empty if its records
+     * were not retained.
      */
     private record Probe(long position, CompletableFuture<Optional<Read>> answer) {}
 
     /**
-     * @param schemas that the records may have
-     * @param wake gets a permit when there is something to look at
+     * @param schemas the schemas that the records may use
+     * @param wake gets a permit when a fetch completes
      */
     PullReader(
             PartitionReader reader, KnownSchemas schemas, Semaphore wake, LongSupplier nanoTime) {
@@ -81,9 +81,8 @@ final class PullReader {
     }
 
     /**
-     * Gathers what is there now.
-     *
-     * @param onOutOfRange is told of partitions whose position the log does not have
+     * Collects the records that are available now.
+     * @param onOutOfRange receives the partitions whose position is out of range
      */
     void round(
             Map<TopicPartition, Long> positions,
@@ -128,7 +127,7 @@ final class PullReader {
         return probe;
     }
 
-    /** A fetch returns a whole batch, however little it asks for. */
+    /** A fetch returns a whole batch, however few bytes it requests. */
     private Optional<Read> keep(Read read) {
         return read instanceof Read.Records records
                         && keepableBytes.addAndGet(-records.fetched().batches().remaining()) < 0
@@ -186,7 +185,7 @@ final class PullReader {
         if (failure == null) {
             return;
         }
-        if (failure.reason() == Rejection.OFFSET_OUT_OF_RANGE) {
+        if (failure.reason() == ErrorCode.OFFSET_OUT_OF_RANGE) {
             onOutOfRange.accept(partition);
         } else {
             quietSinceNs.put(partition, nanoTime.getAsLong());
@@ -203,7 +202,7 @@ final class PullReader {
                         to,
                         gathering,
                         cursor -> cursor.knowingEnd(to).skippingDeleted().next(FETCH_BYTES));
-        if (failure != null && failure.reason() != Rejection.OFFSET_OUT_OF_RANGE) {
+        if (failure != null && failure.reason() != ErrorCode.OFFSET_OUT_OF_RANGE) {
             gathering.fail(partition, failure);
         }
     }
@@ -245,7 +244,7 @@ final class PullReader {
     }
 
     private static Rejected withRemedy(Rejected why, long position) {
-        return why.reason() == Rejection.CORRUPT_MESSAGE
+        return why.reason() == ErrorCode.CORRUPT_MESSAGE
                 ? new Rejected(
                         why.reason(),
                         why.message()
@@ -254,7 +253,7 @@ final class PullReader {
                 : why;
     }
 
-    /** Waits until a partition has something, or another thread gives a permit. */
+    /** Waits until a partition has records, or another thread releases a permit. */
     void await(Map<TopicPartition, Long> positions, long waitMs) throws InterruptedException {
         int longMs = (int) Math.min(waitMs, LONG_WAIT_MS_MAX);
         positions.forEach((partition, position) -> {

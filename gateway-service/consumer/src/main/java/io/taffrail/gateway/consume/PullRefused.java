@@ -3,28 +3,28 @@ package io.taffrail.gateway.consume;
 import io.taffrail.kernel.fault.Rejected;
 import org.jspecify.annotations.Nullable;
 
-/** Why a pull consumer cannot do what it is asked for. It has no stack trace. */
+/** A rejected request to a pull consumer. It has no stack trace. */
 public final class PullRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
     private final transient @Nullable Rejected rejected;
 
-    /** The kind of refusal; each API has an error code for it. */
+    /** The kind of rejection. Each API maps it to an error code. */
     public enum Reason {
         /** Not possible in the instance's state. */
         STATE,
-        /** A value in the request cannot be used. */
+        /** The request has an invalid value. */
         INVALID,
         /** No such instance on this gateway. */
         UNKNOWN_INSTANCE,
         /** The name is taken. */
         EXISTS,
-        /** A bound on instances is reached. */
+        /** The instance limit is reached. */
         TOO_MANY,
-        /** A bound on memory or on waiting is reached; it passes. */
+        /** A memory or wait limit is reached. Retriable. */
         BUSY,
-        /** The cluster refused; see {@link #rejected}. */
+        /** The cluster rejected the request; see {@link #rejected}. */
         CLUSTER
     }
 
@@ -46,7 +46,7 @@ public final class PullRefused extends RuntimeException {
         return reason;
     }
 
-    /** The cluster's own refusal; null for the other kinds. */
+    /** The cluster's rejection; null for the other kinds. */
     public @Nullable Rejected rejected() {
         return rejected;
     }

@@ -35,7 +35,8 @@ final class PullSource implements Transport {
     private final Member member;
 
     /**
-     * Where the records begin that the present poll has gathered, and the client does not have yet.
+     * The start of the records that the current poll has collected, and the client has not received
+     * yet.
      */
     private final Map<Lease, Mark> gathered = new HashMap<>();
 
@@ -91,7 +92,7 @@ final class PullSource implements Transport {
         return !isMember() || topics().contains(lease.partition.topic());
     }
 
-    /** Also reads these, whatever the group's members do. */
+    /** Adds these partitions, independently of the group's members. */
     void assign(Collection<TopicPartition> chosen) {
         MetadataImage image = services.subscriptions().image();
         for (TopicPartition partition : chosen) {
@@ -103,7 +104,7 @@ final class PullSource implements Transport {
         member.changed();
     }
 
-    /** Whether the group decides what is read. */
+    /** Whether the group assigns the partitions. */
     boolean isMember() {
         return !topics().isEmpty();
     }
@@ -112,7 +113,7 @@ final class PullSource implements Transport {
         return member.topics();
     }
 
-    /** Whether the group has rejected the member for good. */
+    /** Whether the group has rejected the member permanently. */
     boolean hasFailed() {
         return failure != null;
     }
@@ -137,7 +138,10 @@ final class PullSource implements Transport {
                                 + ", and auto.offset.reset is none: POST positions, or use earliest or latest");
     }
 
-    /** What it reads now, in order. A member's start position is committed before it is listed. */
+    /**
+     * The current assignment, in order. A member's start position is committed before its partition
+     * is listed.
+     */
     Set<TopicPartition> assignment() {
         List<TopicPartition> missing = withoutPosition;
         Set<TopicPartition> all = new LinkedHashSet<>();
@@ -176,15 +180,14 @@ final class PullSource implements Transport {
         return marks;
     }
 
-    /** Reads go by name, so this is asked again after each. */
+    /** Reads use the topic name, so this is checked again after each read. */
     private boolean isRecreated(Lease lease) {
         TopicImage topic = services.subscriptions().image().topic(lease.partition.topic());
         return topic != null && !topic.id().equals(lease.topicId);
     }
 
     /**
-     * Takes a piece that was read at the mark, unless its partition was revoked or sought
-     * meanwhile.
+     * Accepts a piece that was read at the mark, unless a revocation or a seek has happened since.
      */
     synchronized boolean deliver(Mark from, PullPiece piece) {
         boolean isTaken =
@@ -219,12 +222,15 @@ final class PullSource implements Transport {
                 && !isRecreated(from.lease());
     }
 
-    /** What was delivered from the mark has not reached the client. */
+    /**
+     * Moves the position back, because the records delivered from the mark have not reached the
+     * client.
+     */
     void rewind(Mark to) {
         partitions.rewind(to);
     }
 
-    /** The log does not have the position: starts again where the options say. */
+    /** The position is out of range: resets it according to the options. */
     void restart(Mark at) {
         partitions.relocate(at);
         member.changed();
@@ -262,9 +268,8 @@ final class PullSource implements Transport {
     }
 
     /**
-     * Reads no more and leaves the group.
-     *
-     * @param isWanted whether the client asked for it, and so has processed the delivered records
+     * Stops reading and leaves the group.
+     * @param isWanted whether the client requested it, and so has processed the delivered records
      */
     CompletableFuture<?> end(boolean isWanted) {
         if (isWanted) {

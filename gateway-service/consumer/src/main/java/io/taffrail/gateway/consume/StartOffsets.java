@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.OnReset;
 import io.taffrail.gateway.stream.StartPosition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,9 +52,8 @@ final class StartOffsets {
     }
 
     /**
-     * The result omits leases whose logs cannot be asked now.
-     *
-     * @param outOfRange those whose committed offset is to be ignored
+     * The result omits leases whose leaders are currently unavailable.
+     * @param outOfRange the leases whose committed offset must be ignored
      */
     CompletableFuture<Answer<List<Start>>> find(List<Lease> leases, List<Lease> outOfRange) {
         return services.calls()
@@ -139,7 +138,7 @@ final class StartOffsets {
                                 // Another member may always have a transaction open, and it reads
                                 // the topic.
                                 why ->
-                                        why.reason() == Rejection.UNSTABLE_OFFSET_COMMIT
+                                        why.reason() == ErrorCode.UNSTABLE_OFFSET_COMMIT
                                                 ? Answer.of(0)
                                                 : Answer.refused(why)));
     }

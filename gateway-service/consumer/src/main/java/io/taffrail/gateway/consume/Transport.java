@@ -9,22 +9,24 @@ import java.util.concurrent.CompletableFuture;
 
 /** Sends a member's records to its client. Called on the loop, which must not be blocked. */
 interface Transport {
-    /** Asked before a partition is assigned. A transport that declines one ends. */
+    /** Called before a partition is assigned. A transport that declines a partition shuts down. */
     default boolean accepts(TopicPartition partition, UUID topicId) {
         return true;
     }
 
-    /** These are to be read from their marks, which the group has committed. */
+    /** Starts reading from these marks, which the group has committed. */
     void assigned(List<Mark> starts);
 
     /**
-     * These are not to be read any more; it reports each as stopped.
-     *
+     * Stops reading these leases, and reports each as stopped.
      * @return completes when the client has read up to the revocation, if it ever does
      */
     CompletableFuture<?> revoked(List<Lease> leases);
 
-    /** These have no committed offset, and the client has asked for no other start. */
+    /**
+     * These partitions have no committed offset, and the client has not requested another start
+     * position.
+     */
     void needsPosition(List<TopicPartition> partitions);
 
     void failed(Rejected why);

@@ -5,12 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One request and its result.
- *
  * @param record null for a test
  * @param status null if there was no response
  * @param error why there was no response
  * @param response the start of the response's body, which may quote the record
- * @param retryAfterMs 0 unless the response asks for a delay
+ * @param retryAfterMs 0 unless the response requests a delay
  */
 public record Attempt(
         String id,

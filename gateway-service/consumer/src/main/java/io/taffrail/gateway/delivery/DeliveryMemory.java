@@ -50,7 +50,7 @@ public final class DeliveryMemory {
 
     public record Reservation(long bytes, boolean isShared) {}
 
-    /** What one webhook holds. */
+    /** The reservations of one webhook. */
     public final class Account {
         private long own;
         private long shared;

@@ -124,7 +124,7 @@ public final class DeliveryPolicy {
                         : inFlight < concurrency);
     }
 
-    /** How many records to lock now, if that many are already waiting to be sent. */
+    /** How many records to lock now, given the number that are already waiting to be sent. */
     int wanted(int waiting, long nowMs) {
         if (isProbing() || nowMs < heldUntilMs) {
             return waiting == 0 && mayStart(nowMs) ? 1 : 0;
@@ -148,7 +148,10 @@ public final class DeliveryPolicy {
         return true;
     }
 
-    /** It is no evidence against other records: an endpoint may accept only duplicates. */
+    /**
+     * An accepted check is no evidence against other records: an endpoint may accept only
+     * duplicates.
+     */
     void finishCheck(Outcome outcome, long retryAfterMs, long nowMs) {
         inFlight--;
         hold(retryAfterMs, nowMs);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * crossed in several rounds. Thread-safe.
  */
 public final class FirstUnread {
-    /** No limit on the reads of one lookup. */
+    /** No limit on the number of reads in one lookup. */
     public static final int ALL = Integer.MAX_VALUE;
 
     private static final int CONCURRENT_READS = 8;
@@ -42,7 +42,7 @@ public final class FirstUnread {
     record Range(TopicPartition partition, long startOffset, long endOffset) {}
 
     /**
-     * @param offset of the first record, or else where the search continues
+     * @param offset the offset of the first record, or else where the search continues
      * @param timeMs null without a record, or if it has no timestamp
      */
     record Found(long offset, boolean isRecord, @Nullable Long timeMs) {

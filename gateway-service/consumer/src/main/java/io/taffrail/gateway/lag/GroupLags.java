@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * How far groups are behind in each partition that they read or have committed: in records, and in
- * seconds. What an open transaction holds back cannot be read yet, and is no lag. Each leader gets
- * two requests, however many groups there are.
+ * Measures the lag of groups, in records and in seconds, for each partition that they read or have
+ * committed. Records held back by an open transaction cannot be read yet, and do not count as lag.
+ * Each leader gets two requests, regardless of the number of groups.
  */
 public final class GroupLags {
 
@@ -35,15 +35,17 @@ public final class GroupLags {
     }
 
     /**
-     * What was learned of some groups.
-     *
-     * @param groups the lags of each group, by topic and partition; what could not be learned is
-     *     left out
-     * @param bounds of all partitions
+     * The result of one measurement.
+     * @param groups the lags of each group, by topic and partition; lags that could not be measured
+     * are omitted
+     * @param bounds the start and end offsets of all partitions
      */
     public record Round(Map<String, List<Lag>> groups, LogBounds bounds) {
 
-        /** The names of the groups that read an existing partition whose bounds are unknown. */
+        /**
+         * The names of the groups that read an existing partition whose start or end offset is
+         * unknown.
+         */
         public Set<String> partlyMeasured(Collection<GroupProgress> asked, MetadataImage image) {
             return asked.stream()
                     .filter(group -> !unavailable(group, image).isEmpty())
@@ -51,7 +53,7 @@ public final class GroupLags {
                     .collect(Collectors.toSet());
         }
 
-        /** The group's existing partitions whose bounds are unknown. */
+        /** The group's existing partitions whose start or end offset is unknown. */
         public List<TopicPartition> unavailable(GroupProgress group, MetadataImage image) {
             return group.partitions().stream().filter(each -> isMissing(each, image)).toList();
         }
@@ -64,7 +66,7 @@ public final class GroupLags {
         }
     }
 
-    /** All lags of a group; those of deleted topics are left out. Refused when one is not known. */
+    /** All lags of a group, except those of deleted topics. Fails if any lag is unknown. */
     public CompletableFuture<Answer<List<Lag>>> of(GroupProgress group) {
         return of(List.of(group), List.of(), FirstUnread.ALL)
                 .thenApply(round -> {
@@ -79,10 +81,9 @@ public final class GroupLags {
     }
 
     /**
-     * The lags of many groups, as far as they can be learned.
-     *
-     * @param others partitions whose bounds are wanted beside those of the groups
-     * @param readsMax how many records may be read for their time
+     * The lags of many groups, as far as they can be measured.
+     * @param others additional partitions whose start and end offsets are needed
+     * @param readsMax how many records may be read for their timestamps
      */
     public CompletableFuture<Round> of(
             Collection<GroupProgress> groups, Collection<TopicPartition> others, int readsMax) {

@@ -12,9 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The committed offsets of a group, and the partitions that its members read now.
- *
- * @param assigned of those it may have committed nothing
+ * The committed offsets of a group, and the partitions assigned to its members.
+ * @param assigned may include partitions without a committed offset
  */
 public record GroupProgress(
         String group, Map<TopicPartition, Long> committed, Set<TopicPartition> assigned) {
@@ -47,7 +46,7 @@ public record GroupProgress(
         return new GroupProgress(group, committed, all);
     }
 
-    /** By topic, then by partition. */
+    /** Ordered by topic, then by partition. */
     List<TopicPartition> partitions() {
         Set<TopicPartition> all = new TreeSet<>(IN_ORDER);
         all.addAll(committed.keySet());

@@ -1,11 +1,10 @@
 package io.taffrail.gateway.lag;
 
 /**
- * The bounds of what is measured all the time.
- *
- * @param intervalMs how often; a round that takes longer delays the next one
- * @param partitionsMax how many partitions of groups have series of their own; above it there is
- *     one for each topic
- * @param readsMax how many records a round may read for their time
+ * Limits on the continuous lag measurement.
+ * @param intervalMs the interval between rounds; a round that takes longer delays the next one
+ * @param partitionsMax how many group partitions get their own series; above this, there is one
+ * series per topic
+ * @param readsMax how many records a round may read for their timestamps
  */
 public record LagLimits(int intervalMs, int partitionsMax, int readsMax) {}

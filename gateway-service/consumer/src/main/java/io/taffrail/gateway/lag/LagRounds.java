@@ -16,11 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the groups that this gateway coordinates, at its own pace, so that a scrape only reads
- * numbers. One round at a time, with two requests to each broker and a bounded number of reads.
+ * Periodically measures the groups that this gateway coordinates, so that a scrape only reads
+ * stored values. One round runs at a time, with two requests to each broker and a limited number of
+ * reads.
  *
- * <p>Only partitions that groups read are asked for: to ask for another one would open its log, for
- * only the metrics.
+ * <p>Only partitions that groups read are queried, because querying another would open its log just
+ * for the metrics.
  */
 public final class LagRounds {
 
@@ -48,7 +49,7 @@ public final class LagRounds {
         this.series = series;
     }
 
-    /** Begins a round when it is time for one. Always on the same loop. */
+    /** Starts a round if one is due. Always called on the same loop. */
     public void tick() {
         boolean isTime =
                 !hasBegun || clock.nanoTime() - beganNs >= limits.intervalMs() * 1_000_000L;
@@ -72,7 +73,7 @@ public final class LagRounds {
                                 .thenAcceptAsync(round -> publish(groups, round)));
     }
 
-    /** The last groups of one round come first in the next, since reads are bounded. */
+    /** Rotates the groups between rounds, because the number of reads is limited. */
     private List<GroupProgress> inTurn(List<OwnGroup> groups) {
         List<GroupProgress> progress = new ArrayList<>();
         for (OwnGroup group : groups) {

@@ -34,7 +34,9 @@ public final class LagSeries {
         this.partitionsMax = partitionsMax;
     }
 
-    /** One round's; what it does not name disappears. One caller at a time. */
+    /**
+     * Publishes one round, and removes the series that it does not include. One caller at a time.
+     */
     void publish(List<OwnGroup> groups, Map<String, List<Lag>> lags, long nowMs) {
         int partitions = lags.values().stream().mapToInt(List::size).sum();
         boolean isEach = partitions <= partitionsMax;

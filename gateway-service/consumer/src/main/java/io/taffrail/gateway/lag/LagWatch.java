@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.GroupDirectory.Listed;
 import io.taffrail.gateway.link.GroupDirectory.Standing;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,14 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the groups that clients watch, whatever gateway coordinates them, once per second for
- * all watchers together. Without a watcher it costs nothing.
+ * Measures the groups that clients watch, whichever gateway coordinates them, once per second for
+ * all watchers together. It does nothing while there are no watchers.
  */
 public final class LagWatch {
 
     /**
-     * How many groups can be watched together; a watch of all groups is refused when there are
-     * more.
+     * The maximum number of watched groups. A watch of all groups is rejected if there are more.
      */
     static final int GROUPS_MAX = 1_000;
 
@@ -41,11 +40,13 @@ public final class LagWatch {
     private final Clock clock;
     private final int readsMax;
     private final Set<LagWatcher> watchers = ConcurrentHashMap.newKeySet();
-    // The number of watchers of each group that is watched by its name.
+    // The number of watchers of each group that is watched by name.
     private final Map<String, Integer> named = new HashMap<>();
     private final AtomicBoolean isUnderWay = new AtomicBoolean();
 
-    /** The result of one round; {@code groups} has the requested groups, or a refusal. */
+    /**
+     * The result of one round. {@code groups} has a status or an error for each requested group.
+     */
     private record Found(
             Map<String, Answer<Standing>> groups,
             Map<String, WatchedGroup> watched,
@@ -59,9 +60,8 @@ public final class LagWatch {
     }
 
     /**
-     * Watches until it is closed; its first round begins at once.
-     *
-     * @param group null for all
+     * Starts a watch that lasts until it is closed. Its first round starts at once.
+     * @param group null for all groups
      */
     public LagWatcher watch(@Nullable String group) {
         var watcher = new LagWatcher(group, this::forget);
@@ -69,7 +69,7 @@ public final class LagWatch {
             watcher.offer(
                     new Seen.Nothing(
                             new Rejected(
-                                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                                     "this gateway has reached its limit of "
                                             + GROUPS_MAX
                                             + " watched groups: use another gateway, or retry later")));
@@ -100,7 +100,7 @@ public final class LagWatch {
         }
     }
 
-    /** Begins a round for all watchers. Any thread. */
+    /** Starts a round for all watchers. Any thread. */
     public void tick() {
         begin(List.copyOf(watchers));
     }
@@ -119,7 +119,7 @@ public final class LagWatch {
         }
     }
 
-    /** A watcher that came during a round need not wait for the next second. */
+    /** A watcher that was added during a round need not wait for the next tick. */
     private static boolean isNew(LagWatcher watcher, List<LagWatcher> served) {
         return !watcher.wasServed() && !served.contains(watcher);
     }
@@ -176,7 +176,7 @@ public final class LagWatch {
                     given.value().size() <= GROUPS_MAX
                             ? null
                             : new Rejected(
-                                    Rejection.INVALID_REQUEST,
+                                    ErrorCode.INVALID_REQUEST,
                                     "there are "
                                             + given.value().size()
                                             + " groups, but watching all groups is limited to "
@@ -227,10 +227,13 @@ public final class LagWatch {
     }
 
     private static boolean isGone(Answer.Refused<Standing> refused) {
-        return refused.rejected().reason() == Rejection.GROUP_ID_NOT_FOUND;
+        return refused.rejected().reason() == ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
-    /** A coordinator that does not answer now is asked again, unless it never did. */
+    /**
+     * A transient coordinator error is retried in the next round, unless the watcher has never had
+     * a result.
+     */
     private static void refuse(LagWatcher watcher, Rejected why, boolean isFinal) {
         if (isFinal || !watcher.wasServed()) {
             watcher.offer(new Seen.Nothing(why));
@@ -240,7 +243,7 @@ public final class LagWatch {
     private static void tellAll(LagWatcher watcher, Found found) {
         Rejected objection = found.ofAll();
         if (objection != null) {
-            refuse(watcher, objection, objection.reason() == Rejection.INVALID_REQUEST);
+            refuse(watcher, objection, objection.reason() == ErrorCode.INVALID_REQUEST);
             return;
         }
         Set<String> silent = new TreeSet<>();

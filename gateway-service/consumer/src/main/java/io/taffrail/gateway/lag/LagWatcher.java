@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches groups: gets the newest numbers whenever it is ready for them. A slow watcher skips older
- * numbers, and does not delay the others.
+ * Receives the latest lag of the watched groups whenever it is ready. A slow watcher skips older
+ * results, and does not delay the others.
  */
 public final class LagWatcher implements AutoCloseable {
 
@@ -23,12 +23,11 @@ public final class LagWatcher implements AutoCloseable {
 
         /**
          * Groups by name.
-         *
-         * @param silent existing groups whose coordinator did not answer
+         * @param silent existing groups whose coordinator did not respond
          */
         record Groups(Map<String, WatchedGroup> groups, Set<String> silent) implements Seen {}
 
-        /** There is nothing to watch, and the watch is over. */
+        /** The watch has ended with an error. */
         record Nothing(Rejected why) implements Seen {}
     }
 
@@ -37,15 +36,14 @@ public final class LagWatcher implements AutoCloseable {
         this.onClose = onClose;
     }
 
-    /** The one group that is watched, or null for all. */
+    /** The watched group, or null for all groups. */
     public @Nullable String group() {
         return group;
     }
 
     /**
-     * Waits for something newer than what it returned before.
-     *
-     * @return null when the watch is over
+     * Waits for a result that is newer than the previous one.
+     * @return null if the watch has ended
      */
     public synchronized @Nullable Seen take() throws InterruptedException {
         while (newest == null && !isClosed) {
@@ -66,7 +64,7 @@ public final class LagWatcher implements AutoCloseable {
         return wasServed;
     }
 
-    /** Ends the watch. Any thread, any number of times. */
+    /** Ends the watch. Thread-safe and idempotent. */
     @Override
     public void close() {
         synchronized (this) {

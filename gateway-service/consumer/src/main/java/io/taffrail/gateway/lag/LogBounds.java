@@ -4,13 +4,13 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Where the logs of some partitions begin and end, as their leaders said. */
+/** The start and end offsets of some partitions, as reported by their leaders. */
 public final class LogBounds {
 
     private final Map<TopicPartition, Answer<Long>> starts;
@@ -22,24 +22,24 @@ public final class LogBounds {
         this.ends = ends;
     }
 
-    /** Sends each leader two requests, however many partitions there are. */
+    /** Sends each leader two requests, regardless of the number of partitions. */
     public static CompletableFuture<LogBounds> of(
             PartitionReader reader, Collection<TopicPartition> partitions) {
         return reader.offsets(partitions, PartitionReader.EARLIEST)
                 .thenCombine(reader.offsets(partitions, PartitionReader.LATEST), LogBounds::new);
     }
 
-    /** The first offset that is there, or null when that was not learned. */
+    /** The log start offset, or null if it is unknown. */
     public @Nullable Long start(TopicPartition partition) {
         return value(starts.get(partition));
     }
 
-    /** The offset after the last one, or null when that was not learned. */
+    /** The offset after the last record, or null if it is unknown. */
     public @Nullable Long end(TopicPartition partition) {
         return value(ends.get(partition));
     }
 
-    /** Why a bound was not learned; null when both are known or the partition is gone. */
+    /** Why an offset is unknown; null if both are known or the partition no longer exists. */
     public @Nullable Rejected objection(TopicPartition partition) {
         Rejected ofStart = refusal(starts.get(partition));
         return ofStart != null ? ofStart : refusal(ends.get(partition));
@@ -51,7 +51,7 @@ public final class LogBounds {
 
     private static @Nullable Rejected refusal(@Nullable Answer<Long> answer) {
         if (answer instanceof Answer.Refused<Long> refused) {
-            boolean isGone = refused.rejected().reason() == Rejection.UNKNOWN_TOPIC_OR_PARTITION;
+            boolean isGone = refused.rejected().reason() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
             return isGone ? null : refused.rejected();
         }
         return null;

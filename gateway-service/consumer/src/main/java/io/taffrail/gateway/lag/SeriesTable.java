@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Series that come and go with what they measure. They are registered once, keep the number of the
- * last round for the next scrape, and disappear when a round does not name them any more. One round
- * at a time.
+ * Metric series that exist only as long as what they measure. Each is registered once, keeps the
+ * last round's value for the next scrape, and is removed when a round does not set it. One round at
+ * a time.
  */
 final class SeriesTable {
 
@@ -68,7 +68,8 @@ final class SeriesTable {
     }
 
     /**
-     * With its value, since a scrape that saw 0 would make a counter's total look like an increase.
+     * Sets the value before registration, since a scrape that saw 0 would make a counter's total
+     * look like an increase.
      */
     private Series add(String name, Tags tags, double value) {
         var series = new Series();

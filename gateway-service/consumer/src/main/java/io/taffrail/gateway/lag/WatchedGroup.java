@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One group as its watchers see it.
- *
- * @param state in Kafka's words
+ * @param state Kafka's state name
  * @param isComplete false if the lags omit an unavailable partition
- * @param nowMs when that was so, in milliseconds since 1970
+ * @param nowMs the time of the measurement, in epoch milliseconds
  */
 public record WatchedGroup(
         String group, String state, int members, List<Lag> lags, boolean isComplete, long nowMs) {

@@ -9,20 +9,20 @@ import io.taffrail.schema.format.LargeRecordTurn;
 import java.nio.ByteBuffer;
 
 /**
- * Finds the matching records of fetched batches. It looks at the bytes of a whole batch first, and
- * at single records only in a batch that may have a match. For one thread at a time.
+ * Finds the matching records in fetched batches. It scans the bytes of a whole batch first, and
+ * examines individual records only in a batch that may have a match. Not thread-safe.
  */
 final class BatchSearch implements AutoCloseable {
 
-    /** A batch that unpacks to more is read record by record. */
+    /** A batch that decompresses to more than this is read record by record. */
     private static final int WHOLE_BYTES_MAX = 1024 * 1024;
 
-    /** Sees a record that matches; the reader stands on it. */
+    /** Receives a reader that is positioned on a matching record. */
     @FunctionalInterface
     interface Match {
 
         /**
-         * @return whether to go on
+         * @return whether to continue
          */
         boolean found(BatchReader record) throws CorruptBatchException;
     }
@@ -31,7 +31,7 @@ final class BatchSearch implements AutoCloseable {
     private final LargeRecordTurn turn = new LargeRecordTurn();
     private BatchReader reader = Read.newReader();
 
-    /** Everything before it was searched. */
+    /** Everything before this offset has been searched. */
     private long next;
 
     BatchSearch(RecordMatcher matcher) {
@@ -44,11 +44,10 @@ final class BatchSearch implements AutoCloseable {
     }
 
     /**
-     * Searches the records from {@code from} up to but without {@code to}.
-     *
-     * @return the next offset to search: behind the last match when that ended the search, and at
-     *     damage when there is some behind the first record
-     * @throws CorruptBatchException when nothing was searched before the damage
+     * Searches the records from {@code from} to {@code to}, exclusive.
+     * @return the next offset to search: after the last match if that ended the search, or at a
+     * corrupt batch that follows the first record
+     * @throws CorruptBatchException if nothing was searched before the corrupt batch
      */
     long search(ByteBuffer batches, long from, long to, Match match) throws CorruptBatchException {
         var header = new BatchHeader();
@@ -61,7 +60,7 @@ final class BatchSearch implements AutoCloseable {
                 at += header.sizeInBytes();
             }
         } catch (CorruptBatchException e) {
-            // The matches before it were passed on, and must not be found again.
+            // The earlier matches were already reported, and must not be found again.
             if (next == from) {
                 throw e;
             }
@@ -113,7 +112,7 @@ final class BatchSearch implements AutoCloseable {
         return matcher.mayMatch(records.array(), start, start + records.remaining());
     }
 
-    /** Gives back the memory of records that were unpacked. */
+    /** Releases the memory of decompressed records. */
     void letGo() {
         reader.close();
         reader = Read.newReader();

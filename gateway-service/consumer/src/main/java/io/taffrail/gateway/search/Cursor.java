@@ -2,7 +2,7 @@ package io.taffrail.gateway.search;
 
 import io.taffrail.gateway.link.TopicPartition;
 
-/** Where a search stands in one partition. Owned by the thread of the search. */
+/** The position of a search in one partition. Owned by the search's thread. */
 final class Cursor {
 
     private final TopicPartition partition;
@@ -22,7 +22,7 @@ final class Cursor {
         return partition;
     }
 
-    /** Everything before it was searched. */
+    /** Everything before this offset has been searched. */
     long position() {
         return position;
     }
@@ -44,7 +44,7 @@ final class Cursor {
         return position >= end;
     }
 
-    /** Whether its last fetch was refused. */
+    /** Whether its last fetch failed. */
     boolean isFailing() {
         return isFailing;
     }
@@ -58,7 +58,7 @@ final class Cursor {
     }
 
     /**
-     * @return how many offsets were passed
+     * @return how many offsets the position advanced
      */
     long searchedUpTo(long offset) {
         long next = Math.min(offset, end);

@@ -24,8 +24,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the partitions to which clients send a key. The partition depends on how many there were
- * when the record was written, which the history of the cluster knows.
+ * Finds the partitions to which clients send a key. The partition depends on the partition count
+ * when the record was written, which is taken from the cluster history.
  */
 public final class KeyPartitions {
 
@@ -37,16 +37,16 @@ public final class KeyPartitions {
     private final KnownSchemas schemas;
 
     /**
-     * @param schemas that keys may have
+     * @param schemas the schemas that keys may use
      */
     public KeyPartitions(ClusterHistory history, KnownSchemas schemas) {
         this.schemas = schemas;
         this.history = history;
     }
 
-    /** The partitions of the topic that may have the key; all when its past is not known. */
+    /** The partitions that may contain the key; all of them if the topic's history is unknown. */
     public SortedSet<Integer> of(TopicImage topic, String key) {
-        // With each version of a schema a key has other bytes, and maybe another partition.
+        // Each schema version gives a key different bytes, and possibly a different partition.
         boolean isSure = topic.partitions().size() == 1 || !mayHaveSchema(topic);
         Set<Integer> counts = isSure ? counts(topic) : null;
         if (counts != null) {
@@ -60,8 +60,8 @@ public final class KeyPartitions {
     }
 
     /**
-     * Murmur2 as Kafka's Java client and this gateway do it, and CRC-32 as librdkafka's default
-     * does.
+     * Murmur2, as used by Kafka's Java client and this gateway, and CRC-32, which is librdkafka's
+     * default.
      */
     static SortedSet<Integer> ofCounts(byte[] key, Collection<Integer> counts) {
         var crc = new CRC32();
@@ -97,10 +97,9 @@ public final class KeyPartitions {
     }
 
     /**
-     * How many partitions the topic has had since its creation, or null when the lines do not tell
-     * the whole way from there to now.
-     *
-     * @param lines newest first; also of topics whose names contain this one
+     * The partition counts that the topic has had since its creation, or null if the history is
+     * incomplete.
+     * @param lines newest first; includes topics whose names contain this topic's name
      */
     static @Nullable Set<Integer> counts(TopicImage topic, List<HistoryLine> lines) {
         String count = Integer.toString(topic.partitions().size());

@@ -11,16 +11,16 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Fetches for one search, of a few partitions at a time and while the last chunk is searched. It
- * waits for memory only while it holds none, so searches never wait for each other in a circle.
+ * Prefetches for one search, from a few partitions at a time, while the previous chunk is searched.
+ * It waits for memory only while it holds none, so searches cannot deadlock.
  */
 final class ReadAhead {
 
     private static final int FETCH_BYTES = 512 * 1024;
 
     /**
-     * What was fetched, what it unpacks to, and what is found. Together this is more than the small
-     * requests have, which shall not wait for searches.
+     * Covers the fetched bytes, their decompressed form and the matches. The total exceeds the size
+     * of a small request, and small requests must not wait for searches.
      */
     private static final int HEAP_PER_FETCHED_BYTE = 3;
 
@@ -32,7 +32,7 @@ final class ReadAhead {
     private final Deque<Chunk> underWay = new ArrayDeque<>();
     private int aheadMax = AHEAD_MAX;
 
-    /** A fetch, and the memory that it takes until it is closed. */
+    /** A fetch, and the memory that it holds until it is closed. */
     record Chunk(Cursor cursor, CompletableFuture<Read> answer, ReservedMemory memory)
             implements AutoCloseable {
 
@@ -52,7 +52,7 @@ final class ReadAhead {
         idle.addAll(cursors);
     }
 
-    /** The oldest fetch; its cursor has a turn again after {@link #goOn}. */
+    /** Returns the oldest fetch. Its cursor is fetched again after {@link #goOn}. */
     Chunk next() throws InterruptedException {
         if (underWay.isEmpty()) {
             fetch(memory.takeToGoOn((long) HEAP_PER_FETCHED_BYTE * FETCH_BYTES));
@@ -60,7 +60,7 @@ final class ReadAhead {
         return underWay.remove();
     }
 
-    /** Lets the cursor have another turn, and begins the next fetches. */
+    /** Requeues the cursor, and starts the next fetches. */
     void goOn(Cursor cursor) {
         if (!cursor.isFetched()) {
             idle.addFirst(cursor);
@@ -72,11 +72,12 @@ final class ReadAhead {
             }
             fetch(free);
         }
-        // Few fetches are lost when the client must be written to soon again.
+        // Grows gradually, so that few fetches are wasted if the search must soon write to its
+        // client again.
         aheadMax = Math.min(AHEAD_MAX, 2 * aheadMax + 1);
     }
 
-    /** Whether nothing is left but partitions whose last fetch was refused. */
+    /** Whether the only remaining partitions are those whose last fetch failed. */
     boolean isStuck() {
         return idle.isEmpty() || idle.element().isFailing();
     }
@@ -93,10 +94,9 @@ final class ReadAhead {
     }
 
     /**
-     * Drops what was fetched ahead, and its memory as soon as it has come. The next fetches begin
-     * where the search is.
-     *
-     * @param cursors in the order of their turns
+     * Discards the prefetched chunks, and releases their memory as each fetch completes. The next
+     * fetches start at the search's position.
+     * @param cursors in fetch order
      */
     void letGo(Collection<Cursor> cursors) {
         for (Chunk chunk : underWay) {

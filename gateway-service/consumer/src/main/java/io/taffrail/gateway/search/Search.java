@@ -8,7 +8,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.search.ReadAhead.Chunk;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -20,12 +20,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One search, a chunk of the log at a time. It blocks, so it belongs on a virtual thread; nothing
- * is kept for a record that was passed.
+ * One search, which processes the log a chunk at a time. It blocks, so it belongs on a virtual
+ * thread. It keeps no state for records that it has passed.
  */
 public final class Search implements AutoCloseable {
 
-    /** While leaders move, the search tries again for some seconds. */
+    /** Retries for a few seconds during a leader change. */
     private static final int ATTEMPTS_MAX = 12;
 
     private static final Backoff BACKOFF = new Backoff(40, 1_000);
@@ -34,14 +34,14 @@ public final class Search implements AutoCloseable {
     private final PartitionReader reader;
     private final Searches searches;
 
-    /** In the order of their turns. */
+    /** In fetch order. */
     private final List<Cursor> cursors = new ArrayList<>();
 
     private final ReadAhead ahead;
     private final BatchSearch batches;
     private final long total;
 
-    /** Of a table: otherwise a key that is updated during the search would be omitted. */
+    /** For a table search. Without it, a key that is updated during the search would be omitted. */
     private final TablePart.@Nullable Snapshot snapshot;
 
     private long records;
@@ -76,22 +76,22 @@ public final class Search implements AutoCloseable {
         this.batches = new BatchSearch(plan.filter().matcher(searches.schemas(), matchedTopic));
     }
 
-    /** Whether nothing is left to search, or enough was found or read. */
+    /** Whether the range is exhausted or a limit is reached. */
     public boolean isEnded() {
         return isLimited() || isAtEnd();
     }
 
-    /** Whether as much was found or read as was asked for. */
+    /** Whether the match limit or the byte limit is reached. */
     public boolean isLimited() {
         return found >= plan.limit() || bytes >= plan.bytesMax();
     }
 
-    /** Whether a part of the range was searched. */
+    /** Whether part of the range has been searched. */
     public boolean hasBegun() {
         return records > 0;
     }
 
-    /** Whether all of the range was searched. */
+    /** Whether the whole range has been searched. */
     public boolean isAtEnd() {
         return records == total;
     }
@@ -107,8 +107,7 @@ public final class Search implements AutoCloseable {
     }
 
     /**
-     * Gives back the memory of what was fetched ahead and unpacked. To be called before anything
-     * that waits for a client.
+     * Releases the memory of prefetched and decompressed data. Call it before waiting for a client.
      */
     public void letGo() {
         ahead.letGo(cursors);
@@ -117,14 +116,13 @@ public final class Search implements AutoCloseable {
 
     /**
      * Searches the next chunk of the log.
-     *
-     * @return why the search cannot go on, or null
+     * @return the error that stops the search, or null
      */
     public @Nullable Rejected step(Findings findings) throws InterruptedException {
         Rejected failure = searchNext(findings);
         return failure == null && snapshot != null && !snapshot.isIntact()
                 ? new Rejected(
-                        Rejection.LEADER_NOT_AVAILABLE,
+                        ErrorCode.LEADER_NOT_AVAILABLE,
                         "the listing may be incomplete, because the gateway has no memory for the keys that changed"
                                 + " during it, or a log was truncated: retry")
                 : failure;
@@ -143,7 +141,7 @@ public final class Search implements AutoCloseable {
                         tryAgain(
                                 cursor,
                                 new Rejected(
-                                        Rejection.OFFSET_NOT_AVAILABLE,
+                                        ErrorCode.OFFSET_NOT_AVAILABLE,
                                         "the leader of "
                                                 + cursor.partition()
                                                 + " cannot serve offset "
@@ -156,7 +154,7 @@ public final class Search implements AutoCloseable {
                     yield null;
                 }
                 case Read.Failed(Rejected why) ->
-                        why.reason() == Rejection.CORRUPT_MESSAGE && leaveForLast(cursor)
+                        why.reason() == ErrorCode.CORRUPT_MESSAGE && leaveForLast(cursor)
                                 ? null
                                 : why;
             };
@@ -215,7 +213,7 @@ public final class Search implements AutoCloseable {
                                 return findings.add(record) && found < plan.limit();
                             }));
         } catch (CorruptBatchException e) {
-            return Answer.refused(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+            return Answer.refused(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -247,9 +245,8 @@ public final class Search implements AutoCloseable {
     }
 
     /**
-     * Gives the partition its next turn after all others.
-     *
-     * @return whether one of the others can be searched now
+     * Moves the partition to the end of the fetch order.
+     * @return whether another partition can be searched now
      */
     private boolean leaveForLast(Cursor cursor) {
         cursor.answered(true);

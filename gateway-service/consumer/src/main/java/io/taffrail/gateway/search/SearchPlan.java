@@ -9,14 +9,14 @@ import java.util.Map;
 
 /**
  * What to search.
- *
  * @param from the first offset of each partition
- * @param ends the offset behind the last one of each partition
- * @param filter what the records must meet
- * @param limit after how many matches it ends
- * @param bytesMax after about how many bytes of the log it ends
- * @param isolation what it sees of transactions
- * @param tables of one topic, to find only the latest record of each key. They replace the ends
+ * @param ends the exclusive end offset of each partition
+ * @param filter the conditions that records must meet
+ * @param limit the maximum number of matches
+ * @param bytesMax the approximate maximum number of log bytes to read
+ * @param isolation the isolation level
+ * @param tables the tables of one topic, to find only the latest record of each key. They replace
+ * the ends
  */
 public record SearchPlan(
         ResumeToken from,
@@ -27,7 +27,7 @@ public record SearchPlan(
         Isolation isolation,
         Map<TopicPartition, TablePart> tables) {
 
-    /** A search in which all committed records count. */
+    /** A search of all committed records. */
     public SearchPlan(
             Map<TopicPartition, Long> positions,
             Map<TopicPartition, Long> ends,

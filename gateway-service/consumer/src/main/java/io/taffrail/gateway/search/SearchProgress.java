@@ -5,12 +5,11 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.stream.ResumeToken;
 
 /**
- * How far a search is.
- *
+ * The progress of a search.
  * @param records how many offsets it has passed, of {@code total}
  * @param bytes how much of the log it has read
  * @param found how many records matched
- * @param next where to go on
+ * @param next where to continue
  */
 public record SearchProgress(long records, long total, long bytes, long found, ResumeToken next) {
 
@@ -24,7 +23,7 @@ public record SearchProgress(long records, long total, long bytes, long found, R
                 later.next);
     }
 
-    /** The members of a JSON object, without the position. */
+    /** Writes the fields of a JSON object, without the position. */
     public JsonBytes writeTo(JsonBytes out) {
         out.ascii("\"records\":").number(records).ascii(",\"total\":").number(total);
         out.ascii(",\"bytes\":").number(bytes).ascii(",\"found\":").number(found);

@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the searches of this gateway share: half of the processors, so that producers and
- * consumers keep the others, and the memory for reading. Any thread.
+ * The resources that all searches of this gateway share: half of the CPUs, which leaves the rest to
+ * producers and consumers, and the memory for reading. Thread-safe.
  */
 public final class Searches {
 
-    /** How many may run at once. */
+    /** The maximum number of concurrent searches. */
     public static final int COUNT_MAX = 32;
 
     private static final long IDLE_S = 10;
@@ -29,7 +29,7 @@ public final class Searches {
     private final Semaphore places = new Semaphore(COUNT_MAX);
     private final ThreadPoolExecutor threads;
 
-    /** The place of one search, until it is closed. */
+    /** The permit of one search, held until it is closed. */
     @FunctionalInterface
     public interface Place extends AutoCloseable {
         @Override
@@ -37,8 +37,8 @@ public final class Searches {
     }
 
     /**
-     * @param schemas that the records may have
-     * @param memory for what is fetched
+     * @param schemas the schemas that the records may use
+     * @param memory the budget for fetched data
      */
     public Searches(PartitionReader reader, KnownSchemas schemas, MemoryBudget memory) {
         this.schemas = schemas;
@@ -56,7 +56,7 @@ public final class Searches {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** A place for a search, or null when so many run already. */
+    /** Acquires a permit for a search, or returns null if the limit is reached. */
     public @Nullable Place enter() {
         if (!places.tryAcquire()) {
             return null;
@@ -69,12 +69,12 @@ public final class Searches {
         return new Search(plan, reader.of(plan.isolation()), this);
     }
 
-    /** Runs a part of a search when its turn comes, and waits for it. */
+    /** Runs part of a search on the shared threads, and waits for it. */
     <T> T inTurn(Supplier<T> part) {
         return CompletableFuture.supplyAsync(part, threads).join();
     }
 
-    /** The schemas that what is searched may have. */
+    /** The schemas that the searched records may use. */
     public KnownSchemas schemas() {
         return schemas;
     }

@@ -17,10 +17,12 @@ import java.util.List;
  */
 final class ChunkSplitter {
 
-    /** What JSON adds to a record: its place, time and field names. */
+    /** What JSON adds to a record: its position, timestamp and field names. */
     private static final int JSON_BYTES = 160;
 
-    /** Few records come near the maximum of their schema, so only this part of it is counted. */
+    /**
+     * Few records come near their schema's maximum size, so only this fraction of it is counted.
+     */
     private static final int GROWTH_PART = 8;
 
     private final Read.Records read;
@@ -38,12 +40,11 @@ final class ChunkSplitter {
     private long decodedBytes;
 
     /**
-     * The records from one offset up to another.
-     *
+     * The records between two offsets.
      * @param begin the position of the first batch in the fetched bytes
      * @param end the position after the last batch
      * @param wholeEnd the position after the last batch that has no records in the next range
-     * @param decodedBytes about the size of the records as JSON
+     * @param decodedBytes the approximate size of the records as JSON
      */
     record Range(
             long firstOffset,

@@ -1,12 +1,12 @@
 package io.taffrail.gateway.stream;
 
 /**
- * How many records and bytes a subscriber has allowed the server to send. Credits add up; a kind
- * that was never given is unlimited. Owned by the thread that runs the subscription.
+ * How many records and bytes a subscriber has allowed the server to send. Grants accumulate; a kind
+ * that was never granted is unlimited. Owned by the thread that runs the subscription.
  */
 public final class Credit {
 
-    /** No bound of this kind. */
+    /** No limit of this kind. */
     public static final long UNLIMITED = -1;
 
     private long records;
@@ -21,7 +21,7 @@ public final class Credit {
         return new Credit(UNLIMITED, UNLIMITED);
     }
 
-    /** Adds to what is left; the first grant of a kind makes it a bound. */
+    /** Adds to the remaining credit. The first grant of a kind makes that kind limited. */
     public void add(long moreRecords, long moreBytes) {
         records = sum(records, moreRecords);
         bytes = sum(bytes, moreBytes);
@@ -35,7 +35,9 @@ public final class Credit {
         return before > Long.MAX_VALUE - more ? Long.MAX_VALUE : before + more;
     }
 
-    /** How many records may be sent; bytes left above zero allow one record, however large. */
+    /**
+     * Whether no record may be sent. Any remaining byte credit allows one record, however large.
+     */
     public boolean isExhausted() {
         return records == 0 || bytes == 0;
     }

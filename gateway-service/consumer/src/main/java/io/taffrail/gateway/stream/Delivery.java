@@ -10,12 +10,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands a subscription's records to its sink: those that the filter lets through, as many as its
- * credit allows, until the receiver takes no more. On the thread of the subscription.
+ * Passes a subscription's records to its sink: those that match the filter, as many as the credit
+ * allows, until the receiver accepts no more. Runs on the subscription's thread.
  */
 final class Delivery {
 
-    /** How many bytes are handed over at a time; the sink may have to keep them. */
+    /** How many bytes are passed at a time. The sink may have to buffer them. */
     private static final int RUN_BYTES_MAX = 64 * 1024;
 
     private final SubscribeOptions options;
@@ -44,7 +44,9 @@ final class Delivery {
         this.lastSentNs = nanoTime.getAsLong();
     }
 
-    /** Sends the records of the chunk from the cursor on. The rest waits for another round. */
+    /**
+     * Sends the chunk's records, starting at the cursor. Any remainder waits for the next round.
+     */
     void send(Cursor cursor, FetchedChunk fetched) throws IOException, CorruptBatchException {
         if (isStopped.getAsBoolean()) {
             return;
@@ -92,7 +94,7 @@ final class Delivery {
         }
     }
 
-    /** The records that the subscriber asked for, or null for all. */
+    /** The records that the subscriber selected, or null for all. */
     private @Nullable BitSet wanted(Cursor cursor, FetchedChunk chunk)
             throws CorruptBatchException {
         RecordFilter filter = options.filter();
@@ -109,7 +111,7 @@ final class Delivery {
     }
 
     /**
-     * @return the first record that was not taken
+     * @return the first record that the sink did not accept
      */
     private int send(Cursor cursor, FetchedChunk chunk, EncodedRecords records, int from, int to)
             throws IOException {
@@ -146,7 +148,7 @@ final class Delivery {
         return wasIt;
     }
 
-    /** Whether there will be something to tell when nothing is sent. */
+    /** Whether the position has advanced without the receiver being notified. */
     boolean hasMovedUnseen() {
         return hasMovedUnseen;
     }

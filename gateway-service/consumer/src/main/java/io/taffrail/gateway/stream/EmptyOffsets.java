@@ -3,14 +3,17 @@ package io.taffrail.gateway.stream;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 
-/** Which topics may have offsets without a record, so that records must be counted to be known. */
+/**
+ * Identifies topics that may have offsets without a record, where a record count cannot be derived
+ * from offsets.
+ */
 final class EmptyOffsets {
 
     private EmptyOffsets() {}
 
     /**
-     * Transactions leave markers and aborted records in any topic, from the first one in the
-     * cluster on. Compaction removes records.
+     * After the cluster's first transaction, any topic may have markers and aborted records.
+     * Compaction removes records.
      */
     static boolean mayBeIn(MetadataImage image, boolean isCompacted) {
         return image.topic(CoordinatedTopics.TRANSACTION_STATE) != null || isCompacted;

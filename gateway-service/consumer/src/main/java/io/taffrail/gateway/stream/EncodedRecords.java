@@ -3,10 +3,10 @@ package io.taffrail.gateway.stream;
 import java.util.Arrays;
 
 /**
- * The records of one chunk in one encoding, as one array, in which record 0 starts at {@code begin}
- * and record i ends at {@code ends[i]}, so that any run of records is one range. Where records
- * cannot be cut out of a batch, the whole batch belongs to its last record and the others have no
- * bytes. Shared by all subscribers.
+ * The records of one chunk in one encoding, in a single array. Record 0 starts at {@code begin} and
+ * record i ends at {@code ends[i]}, so any run of records is one byte range. If records cannot be
+ * extracted from a batch, the whole batch belongs to its last record and the others have no bytes.
+ * Shared by all subscribers.
  */
 public record EncodedRecords(byte[] bytes, int begin, int[] ends, int count) {
 
@@ -15,7 +15,7 @@ public record EncodedRecords(byte[] bytes, int begin, int[] ends, int count) {
         return 128L + bytes.length + 4L * ends.length;
     }
 
-    /** A copy of the first records, which keeps no memory for the others. */
+    /** A copy of the first records, which retains no memory for the others. */
     public EncodedRecords first(int records) {
         return new EncodedRecords(
                 Arrays.copyOf(bytes, start(records)), begin, Arrays.copyOf(ends, records), records);
@@ -25,14 +25,14 @@ public record EncodedRecords(byte[] bytes, int begin, int[] ends, int count) {
         return record == 0 ? begin : ends[record - 1];
     }
 
-    /** The bytes of the records from {@code from} up to but without {@code to}. */
+    /** The size of the records from {@code from} to {@code to}, exclusive. */
     public int length(int from, int to) {
         return start(to) - start(from);
     }
 
     /**
-     * Where a run that begins at {@code from} can end: the last such place up to {@code to}, or the
-     * first one behind it, so that even a batch above all bounds is sent.
+     * A valid end for a run that starts at {@code from}: the last one up to {@code to}, or else the
+     * first one after it, so that even a batch that exceeds all limits is sent.
      */
     public int wholeUpTo(int from, int to) {
         int end = to;
@@ -50,8 +50,8 @@ public record EncodedRecords(byte[] bytes, int begin, int[] ends, int count) {
     }
 
     /**
-     * Where a run that begins at {@code from} ends when it should have no more than that many
-     * bytes. It has one record at least.
+     * The end of the longest run that starts at {@code from} and fits the byte limit. The run has
+     * at least one record.
      */
     public int within(int from, int to, int bytesMax) {
         int low = from + 1;
@@ -67,7 +67,7 @@ public record EncodedRecords(byte[] bytes, int begin, int[] ends, int count) {
         return low;
     }
 
-    /** The record that begins at that position of the bytes, or the next one behind it. */
+    /** The first record that starts at or after that byte position. */
     public int recordFrom(int position) {
         int low = 0;
         int high = count;

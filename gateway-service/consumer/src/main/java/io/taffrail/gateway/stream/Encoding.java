@@ -2,7 +2,10 @@ package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.json.DataFormat;
 
-/** How a subscriber wants its records; those with the same wish share the bytes. */
+/**
+ * The format in which a subscriber receives records. Subscribers with equal encodings share the
+ * encoded bytes.
+ */
 public record Encoding(DataFormat key, DataFormat value, Framing framing, Shape shape) {
 
     public Encoding(DataFormat key, DataFormat value, Framing framing) {
@@ -13,7 +16,7 @@ public record Encoding(DataFormat key, DataFormat value, Framing framing, Shape 
         return new Encoding(DataFormat.AUTO, DataFormat.AUTO, framing);
     }
 
-    /** CloudEvents, which have a form of their own for their data. */
+    /** CloudEvents, which define their own data format. */
     public static Encoding events(Framing framing, Shape shape) {
         return new Encoding(DataFormat.AUTO, DataFormat.AUTO, framing, shape);
     }

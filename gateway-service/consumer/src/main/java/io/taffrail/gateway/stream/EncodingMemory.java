@@ -41,7 +41,7 @@ final class EncodingMemory {
         }
     }
 
-    /** Keeps an encoding for other subscribers; the newest one whatever its size. */
+    /** Caches an encoding for other subscribers. The newest is kept regardless of its size. */
     synchronized void cache(EncodedRecords records) {
         idleTicks = 0;
         cachedBytes += records.memoryBytes();

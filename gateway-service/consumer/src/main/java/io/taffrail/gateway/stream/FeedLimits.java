@@ -1,25 +1,27 @@
 package io.taffrail.gateway.stream;
 
 /**
- * The bounds of streaming reads.
- *
- * @param fetchBytes what one fetch may bring
+ * The limits of streaming reads.
+ * @param fetchBytes the maximum size of one fetch
  * @param fetchWaitMs how long a fetch at the end of a partition waits for records
- * @param ringBytes the record batches kept for subscribers of one partition that are slightly
- *     behind
- * @param memoryBytes what is kept for those of all partitions together, half for batches and half
- *     for their encodings; as much again is for subscribers that are further behind
+ * @param ringBytes the record batches buffered for one partition's subscribers that are slightly
+ * behind
+ * @param memoryBytes the buffer limit for all partitions together, half for batches and half for
+ * their encodings; the same amount again is available to subscribers that are further behind
  */
 public record FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes, long memoryBytes) {
 
     private static final int FETCH_BYTES_MIN = 16 * 1024;
 
-    /** A chunk, its records' offsets, and two encodings, of which each takes more than it. */
+    /**
+     * Covers a chunk, its record offsets, and two encodings, each of which is larger than the
+     * chunk.
+     */
     private static final int MEMORY_PER_FETCHED_BYTE = 4;
 
     private static final int LONE_READS_MAX = 64;
 
-    /** Bounds for one partition alone. */
+    /** Limits with no total across partitions. */
     public FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes) {
         this(fetchBytes, fetchWaitMs, ringBytes, Long.MAX_VALUE);
     }
@@ -29,25 +31,26 @@ public record FeedLimits(int fetchBytes, int fetchWaitMs, long ringBytes, long m
         return memoryBytes / 2;
     }
 
-    /** The batches that are kept of one partition when so many are followed. */
+    /** The limit for one partition's buffered batches, given the number of streamed partitions. */
     long batchBytesOf(int partitions) {
         return memoryBytesOf(partitions) / 2;
     }
 
-    /** What is kept of one partition when so many are followed. */
+    /** One partition's share of the memory, given the number of streamed partitions. */
     long memoryBytesOf(int partitions) {
         return memoryBytes / Math.max(1, partitions);
     }
 
     /**
-     * What one fetch may bring when so many partitions are followed, each by a fetch of its own.
+     * The maximum size of one fetch, given the number of streamed partitions, each of which has its
+     * own fetch.
      */
     int fetchBytesOf(int partitions) {
         long share = memoryBytesOf(partitions) / MEMORY_PER_FETCHED_BYTE;
         return (int) Math.clamp(share, Math.min(FETCH_BYTES_MIN, fetchBytes), fetchBytes);
     }
 
-    /** How many subscribers that are behind may hold a chunk of their own at a time. */
+    /** How many lagging subscribers may hold their own chunk at the same time. */
     int catchUpReads() {
         return (int)
                 Math.clamp(memoryBytes / MEMORY_PER_FETCHED_BYTE / fetchBytes, 1, LONE_READS_MAX);

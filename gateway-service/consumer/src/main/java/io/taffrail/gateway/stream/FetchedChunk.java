@@ -35,7 +35,7 @@ public final class FetchedChunk {
     /** A decompressed record, and its JSON, which may be twice as large. */
     private static final int HEAP_PER_DECODED_BYTE = 3;
 
-    /** Further encodings and filters are computed for each subscriber, and not kept. */
+    /** Additional encodings and filters are computed for each subscriber, and not cached. */
     private static final int CACHED_MAX = 8;
 
     private static final int OBJECT_BYTES = 256;
@@ -76,8 +76,7 @@ public final class FetchedChunk {
 
     /**
      * Verifies and indexes the first records that were read; see {@link #nextOffset}.
-     *
-     * @param schemas that the records may have
+     * @param schemas the schemas that the records may use
      */
     public static FetchedChunk of(Read.Records read, KnownSchemas schemas)
             throws CorruptBatchException {
@@ -85,9 +84,8 @@ public final class FetchedChunk {
     }
 
     /**
-     * The same for up to that many chunks.
-     *
-     * @param onEncoded may keep a new encoding, which the chunk itself does not
+     * As above, for up to {@code countMax} chunks.
+     * @param onEncoded may retain a new encoding, which the chunk itself does not
      */
     static List<FetchedChunk> split(
             Read.Records read,
@@ -104,7 +102,10 @@ public final class FetchedChunk {
         return chunks;
     }
 
-    /** What the same fetch has from that offset on, or null when it does not have the offset. */
+    /**
+     * The rest of the same fetch from that offset on, or null if the fetch does not contain the
+     * offset.
+     */
     Read.@Nullable Records rest(TopicPartition asked, long offset) {
         return offset >= firstOffset && offset < read.nextOffset() && asked.equals(partition)
                 ? new Read.Records(partition, read.fetched(), offset, read.nextOffset())
@@ -141,7 +142,7 @@ public final class FetchedChunk {
         return offsets.get(record);
     }
 
-    /** The offset of that record, or that behind the chunk when it has no such record. */
+    /** The offset of that record, or the offset after the chunk if it has no such record. */
     long offsetOrEnd(int record) {
         return record < offsets.count() ? offsets.get(record) : nextOffset;
     }
@@ -150,7 +151,7 @@ public final class FetchedChunk {
         return offset >= firstOffset && offset < nextOffset && asked.equals(partition);
     }
 
-    /** The offset that was asked for; there is nothing between it and the first record. */
+    /** The requested offset. There is no record between it and the first record. */
     public long firstOffset() {
         return firstOffset;
     }
@@ -160,7 +161,7 @@ public final class FetchedChunk {
         return nextOffset;
     }
 
-    /** Up to where there was something to read at the time of the fetch. */
+    /** The end of the readable log at the time of the fetch. */
     public long endOffset() {
         return read.fetched().endOffset();
     }
@@ -170,7 +171,7 @@ public final class FetchedChunk {
         return range.wholeEnd() - range.begin();
     }
 
-    /** About the size of the records as JSON. */
+    /** The approximate size of the records as JSON. */
     public long decodedBytes() {
         return range.decodedBytes();
     }
@@ -180,12 +181,14 @@ public final class FetchedChunk {
         return range.end() - range.begin() + HEAP_PER_DECODED_BYTE * decodedBytes();
     }
 
-    /** The memory that the chunk keeps, without its encodings. */
+    /** The memory that the chunk retains, without its encodings. */
     long memoryBytes() {
         return memoryBytes;
     }
 
-    /** The first record that is not below the offset; the count when there is none. */
+    /**
+     * The index of the first record at or after the offset, or the record count if there is none.
+     */
     public int recordAt(long offset) {
         return offsets.indexFrom(offset);
     }
@@ -198,7 +201,7 @@ public final class FetchedChunk {
 
     /** The records in that encoding. The caller has reserved {@link #heapBytes}. */
     public EncodedRecords encoded(Encoding encoding) throws CorruptBatchException {
-        // Guarded, so that a thousand subscribers that wake together encode once.
+        // Synchronized, so that a thousand subscribers that wake together encode only once.
         synchronized (encodings) {
             EncodedRecords known = cached(encoding);
             if (known == null) {
@@ -259,13 +262,13 @@ public final class FetchedChunk {
                 });
     }
 
-    /** The same for the records from {@code from} up to but without {@code to}. */
+    /** As above, for the records from {@code from} to {@code to}, exclusive. */
     public void encode(Encoding encoding, int from, int to, JsonBytes out, Runnable afterEach)
             throws CorruptBatchException {
         encode(encoding, run(from, to), out, afterEach);
     }
 
-    /** The records from {@code from} up to but without {@code to}. */
+    /** The records from {@code from} to {@code to}, exclusive. */
     public static BitSet run(int from, int to) {
         var records = new BitSet(to);
         records.set(from, to);
@@ -273,8 +276,8 @@ public final class FetchedChunk {
     }
 
     /**
-     * The fetched bytes themselves. Markers between two batches go with the second, and what lies
-     * before the first record or behind the last one is left out.
+     * The fetched bytes, unchanged. Markers between two batches are attached to the second, and
+     * anything before the first record or after the last is omitted.
      */
     private EncodedRecords wholeBatches() {
         ByteBuffer stored = batches.hasArray() ? batches : copy(batches);
@@ -306,12 +309,12 @@ public final class FetchedChunk {
         return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
-    /** Shows each record of the chunk with its index, to a visitor that may wait for a lock. */
+    /** Visits each record of the chunk with its index. The visitor may wait for a lock. */
     public void walk(RecordVisitor visitor) throws CorruptBatchException {
         walk(_ -> {}, recordCount(), visitor);
     }
 
-    /** Shows these records, to a visitor that does not wait; see {@link LargeRecordTurn}. */
+    /** Visits the selected records. The visitor must not wait; see {@link LargeRecordTurn}. */
     public void walk(BitSet records, RecordVisitor visitor) throws CorruptBatchException {
         try (var turn = new LargeRecordTurn()) {
             turn.takeFor(decodedBytes());
@@ -348,7 +351,7 @@ public final class FetchedChunk {
         }
     }
 
-    /** Sees one record; the reader stands on it. */
+    /** Receives a reader that is positioned on a record. */
     @FunctionalInterface
     public interface RecordVisitor {
         void visit(int index, BatchReader record) throws CorruptBatchException;

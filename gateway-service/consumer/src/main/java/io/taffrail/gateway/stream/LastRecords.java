@@ -13,18 +13,20 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 
 /**
- * Finds where the last records of a partition begin when some offsets have none. It reads the log
- * backwards in parts until it has counted enough of them. Any thread.
+ * Finds where the last N records of a partition start when some offsets have no record. It reads
+ * the log backwards in ranges until it has counted enough records. Thread-safe.
  */
 final class LastRecords {
 
-    /** For more records than that offsets are counted: it would read too much. */
+    /**
+     * Above this count, offsets are counted instead of records, which would take too many reads.
+     */
     static final int COUNT_MAX = 10_000;
 
     private static final int FETCH_BYTES = 256 * 1024;
     private static final long BYTES_MAX = 32L << 20;
 
-    /** How much further back each next part goes. */
+    /** The factor by which each range grows. */
     private static final int WIDER = 4;
 
     /** How many partitions are read at a time. */
@@ -40,10 +42,10 @@ final class LastRecords {
         this.reader = reader;
     }
 
-    /** A partition, and its bounds as the reader sees them. */
+    /** A partition, with its start and end offsets at the reader's isolation level. */
     record Log(TopicPartition partition, long startOffset, long endOffset) {}
 
-    /** The offset of the record that so many of the last ones begin with. */
+    /** The offset of the first of the last {@code count} records. */
     CompletableFuture<Answer<Long>> find(Log log, int count) {
         return CompletableFuture.supplyAsync(
                 () -> {

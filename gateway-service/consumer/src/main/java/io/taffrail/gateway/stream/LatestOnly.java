@@ -4,14 +4,14 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.BitSet;
 
 /**
- * Lets a subscription with {@code from=table} begin with a table: of the records that were there
- * before it, only the latest ones of their keys pass. Belongs to the thread of the subscription.
+ * Makes a subscription with {@code from=table} start with a table: of the records that existed
+ * before the subscription, only the latest of each key passes. Owned by the subscription's thread.
  */
 final class LatestOnly {
 
     private final TablePart table;
 
-    // The chunk that was looked at last: a slow receiver takes it in many parts.
+    // Caches the last chunk's result, because a slow receiver takes a chunk in many parts.
     private long firstOffset = -1;
     private long nextOffset = -1;
     private int recordCount;
@@ -21,12 +21,12 @@ final class LatestOnly {
         this.table = table;
     }
 
-    /** Whether all records pass from there on. */
+    /** Whether all records pass from that offset on. */
     boolean isOverAt(long offset) {
         return offset >= table.endOffset();
     }
 
-    /** Which records of the chunk pass; for the caller to change. */
+    /** The records of the chunk that pass. The caller may modify the result. */
     BitSet of(FetchedChunk chunk) throws CorruptBatchException {
         boolean isKnown =
                 chunk.firstOffset() == firstOffset

@@ -2,7 +2,7 @@ package io.taffrail.gateway.stream;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where a subscriber goes on whose position the log no longer has, or does not have yet. */
+/** Where a subscriber continues if its position is before the log start or after the log end. */
 public enum OnReset {
     EARLIEST,
     LATEST,

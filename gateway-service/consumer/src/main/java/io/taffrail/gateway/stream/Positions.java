@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Asks the partitions for the offsets that a {@link StartPosition} means. Waits for the answers.
+ * Resolves a {@link StartPosition} to offsets by querying the partition leaders, and waits for the
+ * responses.
  */
 public final class Positions {
 
@@ -31,7 +32,7 @@ public final class Positions {
     }
 
     /**
-     * @param hasEmptyOffsets whether records of that topic must be counted, and not its offsets
+     * @param hasEmptyOffsets whether a topic's records must be counted instead of its offsets
      */
     public Positions(PartitionReader reader, Predicate<String> hasEmptyOffsets) {
         this.reader = reader;
@@ -40,8 +41,8 @@ public final class Positions {
     }
 
     /**
-     * Tries again for some seconds while a leader moves. The subscribers wait a moment; if a
-     * thousand were refused, all of them would return at once.
+     * Retries for a few seconds during a leader change. A short wait is better than rejecting a
+     * thousand subscribers, which would all reconnect at once.
      */
     public Answer<Map<TopicPartition, Long>> resolve(
             StartPosition from, List<TopicPartition> partitions) {
@@ -62,7 +63,7 @@ public final class Positions {
         }
     }
 
-    /** Fills in what the partitions say; gives those that refused. */
+    /** Adds the resolved offsets to {@code known}, and returns the partitions that failed. */
     private Map<TopicPartition, Rejected> askAll(
             StartPosition from, List<TopicPartition> partitions, Map<TopicPartition, Long> known) {
         Map<TopicPartition, Rejected> refused = new LinkedHashMap<>();
@@ -89,7 +90,10 @@ public final class Positions {
         return positions;
     }
 
-    /** One attempt, which does not block. Each leader is asked once, or twice for the last ones. */
+    /**
+     * One attempt, which does not block. Each leader gets one request, or two for the last N
+     * records.
+     */
     public CompletableFuture<Map<TopicPartition, Answer<Long>>> ask(
             StartPosition from, List<TopicPartition> partitions) {
         return switch (from) {

@@ -34,7 +34,10 @@ public final class ReadWindow {
     /** A longer delay may be the client's own, so it counts as reading time. */
     private static final long NETWORK_MS_MAX = 200;
 
-    /** So many unconfirmed records add one timeout, for a client that slows down suddenly. */
+    /**
+     * Each multiple of this many unconfirmed records adds one timeout, for a client that slows down
+     * suddenly.
+     */
     private static final int RECORDS_PER_TIMEOUT = 200;
 
     private static final int TIMEOUTS_MAX = 6;
@@ -200,7 +203,7 @@ public final class ReadWindow {
     }
 
     /**
-     * @param position of the end of the ping itself
+     * @param position the position of the end of the ping itself
      */
     public Ping ping(long position) {
         pingedPosition = position;

@@ -38,7 +38,7 @@ public final class RecordEncoder {
     private static final byte[] BASE64 = ascii("{\"base64\":\"");
     private static final byte[] NULL = ascii("null");
 
-    /** Further names of one record are written as they come, also when they repeat. */
+    /** Additional header names of one record are written as they occur, even if they repeat. */
     private static final int GROUPED_NAMES_MAX = 10_000;
 
     private static final byte[] NO_BYTES = {};
@@ -56,7 +56,7 @@ public final class RecordEncoder {
     private @Nullable String decodeError;
 
     /**
-     * @param schemas that the records may have
+     * @param schemas the schemas that the records may use
      */
     public RecordEncoder(
             Encoding encoding, TopicPartition of, KnownSchemas schemas, JsonBytes out) {
@@ -74,7 +74,7 @@ public final class RecordEncoder {
         this.events = new EventJson(of.topic(), of.partition(), key.decoder(), value.decoder());
     }
 
-    /** Writes the reader's present record with what its framing puts around it. */
+    /** Writes the reader's current record, with its framing. */
     public void encode(BatchReader record) throws CorruptBatchException {
         switch (encoding.framing()) {
             case ELEMENT -> {
@@ -228,7 +228,8 @@ public final class RecordEncoder {
     }
 
     private void headerValue(@Nullable ByteBuffer value, JsonBytes out) {
-        // A header is text wherever it can be: "1" is the text that its sender wrote.
+        // A header value is written as text wherever possible: "1" is the text that its sender
+        // wrote.
         if (value == null) {
             out.raw(NULL);
             return;

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditions that a record must meet for a subscriber. Equal filters are equal objects, so that
- * subscribers share their evaluation.
+ * The conditions that a record must meet for a subscriber. Filters with the same conditions are
+ * equal, so that subscribers share their evaluation.
  */
 public record RecordFilter(List<Condition> conditions) {
 
@@ -20,10 +20,8 @@ public record RecordFilter(List<Condition> conditions) {
     }
 
     /**
-     * Reads conditions as they stand in a query or a frame; {@link ConditionParser} knows their
-     * forms.
-     *
-     * @throws IllegalArgumentException naming the condition that cannot be read
+     * Parses conditions from a query string or a frame; see {@link ConditionParser} for the syntax.
+     * @throws IllegalArgumentException naming the invalid condition
      */
     public static RecordFilter parse(List<String> texts) {
         return parse("filter", texts);
@@ -38,10 +36,9 @@ public record RecordFilter(List<Condition> conditions) {
     }
 
     /**
-     * Adds what a token must find in a record to show it.
-     *
-     * @param scope null for a reader who may see all
-     * @param asked null for a reader who asked for all
+     * Adds the key restriction of a browser token.
+     * @param scope null for an unrestricted reader
+     * @param asked the reader's own filter, or null for none
      */
     public static @Nullable RecordFilter within(
             @Nullable TokenScope scope, @Nullable RecordFilter asked) {
@@ -58,7 +55,7 @@ public record RecordFilter(List<Condition> conditions) {
         return asked.conditions.contains(own) ? asked : asked.and(new RecordFilter(List.of(own)));
     }
 
-    /** What must hold when both do. */
+    /** A filter that requires the conditions of both. */
     public RecordFilter and(RecordFilter other) {
         List<Condition> both = new ArrayList<>(conditions);
         both.addAll(other.conditions);
@@ -66,7 +63,7 @@ public record RecordFilter(List<Condition> conditions) {
     }
 
     /**
-     * @param schemas that the records may have
+     * @param schemas the schemas that the records may use
      */
     public RecordMatcher matcher(KnownSchemas schemas, String topic) {
         return new RecordMatcher(conditions, schemas, topic);

@@ -38,7 +38,7 @@ final class RecordOffsets {
         return listed == null ? first + index : listed[index];
     }
 
-    /** The first index whose offset is not below this one; the count when there is none. */
+    /** The index of the first offset at or after this one, or the count if there is none. */
     int indexFrom(long offset) {
         if (listed == null) {
             return offset <= first ? 0 : (int) Math.min(offset - first, count);

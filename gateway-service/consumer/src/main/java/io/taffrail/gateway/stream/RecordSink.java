@@ -5,25 +5,24 @@ import io.taffrail.kernel.fault.Rejected;
 import java.io.IOException;
 
 /**
- * The receiving end of a subscription. Every method but {@link #records} may block while the
- * receiver is slow: that is the back-pressure. An {@link IOException} says that the receiver is
- * gone.
+ * The receiving end of a subscription. Every method except {@link #records} may block while the
+ * receiver is slow, which provides back-pressure. An {@link IOException} means that the receiver
+ * has disconnected.
  */
 public interface RecordSink {
 
     /**
      * Waits until the receiver has taken the records that it was given. While this blocks, no
-     * further records are held for the subscription.
-     *
-     * @return false when it does not take it now; the subscription is signalled when it does
+     * additional records are held for the subscription.
+     * @return false if the receiver cannot take them now; the subscription is signalled when it
+     * does
      */
     boolean hasRoom() throws IOException;
 
     /**
      * Sends a run of records of one partition, as far as there is room for them.
-     *
-     * @param resume what holds after all of these records for the whole subscription
-     * @return the first record that was not taken, or {@code to}
+     * @param resume the position of the whole subscription after all of these records
+     * @return the first record that was not accepted, or {@code to}
      */
     int records(FetchedChunk chunk, EncodedRecords records, int from, int to, Subscription resume)
             throws IOException;
@@ -33,16 +32,16 @@ public interface RecordSink {
         return Integer.MAX_VALUE;
     }
 
-    /** The positions moved over records that the filter left out. */
+    /** The positions have advanced past records that the filter omitted. */
     void moved(Subscription resume) throws IOException;
 
     /** Every partition is at its end for the first time. */
     void caughtUp() throws IOException;
 
-    /** The subscriber was too slow and goes on at the end. */
+    /** The subscriber was too slow, and continues at the log end. */
     void skipped(TopicPartition partition, long count) throws IOException;
 
-    /** The log does not have the position, so reading goes on at another. */
+    /** The position is out of range, so reading continues at another offset. */
     void reset(TopicPartition partition, long fromOffset, long toOffset) throws IOException;
 
     /**
@@ -51,13 +50,13 @@ public interface RecordSink {
      */
     default void restarted(TopicPartition partition, Subscription resume) throws IOException {}
 
-    /** The position was in a topic that has been deleted and created again. */
+    /** The position was in a topic that has been deleted and recreated. */
     default void recreated(TopicPartition partition, long fromOffset, long toOffset)
             throws IOException {
         reset(partition, fromOffset, toOffset);
     }
 
-    /** The subscription ends for this reason. */
+    /** The subscription ends with this error. */
     void refused(Rejected rejected) throws IOException;
 
     /** The subscription ends because its receiver fell too far behind. */

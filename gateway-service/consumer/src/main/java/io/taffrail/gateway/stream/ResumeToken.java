@@ -2,7 +2,7 @@ package io.taffrail.gateway.stream;
 
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The next positions of a reader, in a form that people can read and edit: {@code
- * orders@1f0c93ab:0=43,1=17;payments:0=5} names the next offset of each partition. It has the whole
- * state, so any gateway accepts it.
- *
- * @param topicIds the first digits of the topics' ids; a topic without one is taken as it is now
+ * orders@1f0c93ab:0=43,1=17;payments:0=5} names the next offset of each partition. It contains the
+ * whole state, so any gateway accepts it.
+ * @param topicIds the first digits of the topic ids; a topic without one means the current topic of
+ * that name
  */
 public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, String> topicIds) {
 
@@ -64,19 +64,19 @@ public record ResumeToken(Map<TopicPartition, Long> nextOffsets, Map<String, Str
         return new ResumeToken(otherOffsets, topicIds);
     }
 
-    /** Whether its offsets of that name are of the topic with that id. */
+    /** Whether its offsets for that topic name belong to the topic with that id. */
     public boolean isOf(String topic, UUID topicId) {
         String known = topicIds.get(topic);
         return known == null || known.equals(shortId(topicId));
     }
 
-    /** Why its offsets of that topic mean nothing any more, or null. */
+    /** Returns a rejection if its offsets belong to a deleted topic of that name, or else null. */
     public @Nullable Rejected objection(String topic, MetadataImage image) {
         TopicImage now = image.topic(topic);
         return now == null || isOf(topic, now.id())
                 ? null
                 : new Rejected(
-                        Rejection.OFFSET_OUT_OF_RANGE,
+                        ErrorCode.OFFSET_OUT_OF_RANGE,
                         "the position is in "
                                 + topic
                                 + "@"

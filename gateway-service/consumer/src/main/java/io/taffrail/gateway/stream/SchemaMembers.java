@@ -8,8 +8,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands behind a record's headers when its key, or its value, has a schema: {@code
- * "value_schema_id":3}, and with the stored bytes also {@code "value_json":{..}}. For one thread.
+ * Writes the fields that follow a record's headers if its key or value has a schema: {@code
+ * "value_schema_id":3} and, if the stored bytes are sent, also {@code "value_json":{..}}. Not
+ * thread-safe.
  */
 final class SchemaMembers {
 
@@ -22,7 +23,7 @@ final class SchemaMembers {
     private int schemaId = RecordId.NONE;
     private byte @Nullable [] json;
 
-    /** Whether the decoded JSON would be taken for stored bytes when it is posted again. */
+    /** Whether the decoded JSON would be mistaken for stored bytes if it were posted again. */
     private boolean isLikeBytes;
 
     /**
@@ -47,12 +48,12 @@ final class SchemaMembers {
         return decoder;
     }
 
-    /** The record's data was read by the decoder's last schema. */
+    /** Records that the data was decoded with the decoder's last schema. */
     private void read() {
         schemaId = decoder.schemaId();
     }
 
-    /** The same for JSON that stands in place of the data. */
+    /** As above, for JSON that replaces the data. */
     void readAs(byte[] itsJson) {
         read();
         isLikeBytes =
@@ -60,13 +61,13 @@ final class SchemaMembers {
                         && Arrays.equals(itsJson, 0, BASE64.length, BASE64, 0, BASE64.length);
     }
 
-    /** The same, and the JSON does not stand where the data does. */
+    /** As above, for JSON that is written in addition to the data. */
     void readBeside(byte[] itsJson) {
         read();
         json = itsJson;
     }
 
-    /** Writes what there is of this record, and forgets it. */
+    /** Writes the fields of the current record, and clears them. */
     void append(JsonBytes out) {
         if (schemaId != RecordId.NONE) {
             out.raw(idMember).number(schemaId);

@@ -2,16 +2,16 @@ package io.taffrail.gateway.stream;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a record looks like as a JSON object. */
+/** The structure of a record's JSON object. */
 public enum Shape {
-    /** Its place, time, key, value and headers. */
+    /** Its position, timestamp, key, value and headers. */
     RECORD,
     /** A CloudEvent and nothing else. */
     EVENT,
-    /** Its place with the CloudEvent in it, for frames that a client acknowledges by place. */
+    /** Its position with a nested CloudEvent, for frames that a client acknowledges by position. */
     PLACED_EVENT;
 
-    /** Whether the name of a format means events; null when the name is not known. */
+    /** Whether the format name selects CloudEvents; null for an unknown name. */
     public static @Nullable Boolean isCloudEvents(String format) {
         return switch (format) {
             case "cloudevents" -> true;
@@ -20,7 +20,10 @@ public enum Shape {
         };
     }
 
-    /** The shape of events with that framing: on a socket each has its place in the log. */
+    /**
+     * The shape of events with that framing. On a WebSocket, each event includes its position in
+     * the log.
+     */
     public static Shape ofEvents(Framing framing) {
         return switch (framing) {
             case FRAME, ELEMENT, BATCHES -> PLACED_EVENT;

@@ -39,17 +39,16 @@ final class SharedFetch {
     private final AtomicLong logStartOffset = new AtomicLong(-1);
     private volatile boolean isStopped;
 
-    /** The memory of the ring; belongs to the thread of the fetch. */
+    /** The memory of the ring. Owned by the fetch's thread. */
     private long keptBytes;
 
     private volatile Ring ring = new Ring(NO_CHUNKS, -1, -1, null);
 
     /**
-     * What there is to read now.
-     *
-     * @param startOffset the oldest offset in the ring; -1 before the end of the log is known
-     * @param endOffset the offset that the next fetch asks for
-     * @param failure why there will be no more, or null
+     * The records that are available now.
+     * @param startOffset the oldest offset in the ring; -1 until the log end is known
+     * @param endOffset the offset of the next fetch
+     * @param failure the error that ended the fetch, or null
      */
     record Ring(
             FetchedChunk[] chunks, long startOffset, long endOffset, @Nullable Rejected failure) {
@@ -180,7 +179,9 @@ final class SharedFetch {
         replace(after, after[0].firstOffset(), endOffset);
     }
 
-    /** Nothing new came for a while, and more partitions may share the memory than before. */
+    /**
+     * Shrinks an idle ring to its share, because more partitions may share the memory than before.
+     */
     private void letGoOfWhatTheOthersNeed() {
         FetchedChunk[] all = ring.chunks();
         int from = firstKept(all);
@@ -191,7 +192,7 @@ final class SharedFetch {
         }
     }
 
-    /** From which of the chunks on there is room for all that follow. */
+    /** The index of the oldest chunk to keep, such that it and all later chunks fit the limits. */
     private int firstKept(FetchedChunk[] chunks) {
         long memoryBytesMax = limits.batchBytesOf(followed.getAsInt());
         long batchBytes = 0;

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shared fetches of this gateway: one begins with a partition's first subscriber and ends with
- * its last. Any thread may join or leave.
+ * The shared fetches of this gateway. Each starts with a partition's first subscriber and ends when
+ * the last one leaves. Any thread may join or leave.
  */
 public final class SharedFetches {
 
@@ -31,7 +31,7 @@ public final class SharedFetches {
     private final Set<SubscriptionRunner> running = ConcurrentHashMap.newKeySet();
     private volatile int size;
 
-    /** One partition as one isolation sees it. */
+    /** One partition at one isolation level. */
     private record Feed(TopicPartition partition, @Nullable UUID topicId, Isolation isolation) {}
 
     /** For records without schemas. */
@@ -40,7 +40,7 @@ public final class SharedFetches {
     }
 
     /**
-     * @param schemas that the records may have
+     * @param schemas the schemas that the records may use
      */
     public SharedFetches(PartitionReader reader, KnownSchemas schemas, FeedLimits limits) {
         this.schemas = schemas;
@@ -92,23 +92,23 @@ public final class SharedFetches {
         running.remove(subscription);
     }
 
-    /** Lets subscriptions look at what depends on time; called about once a second. */
+    /** Runs the time-dependent checks of subscriptions. Called about once a second. */
     public void tick() {
         running.forEach(SubscriptionRunner::tick);
         encodings.tick();
     }
 
-    /** How many partitions are followed. */
+    /** The number of streamed partitions. */
     public int size() {
         return size;
     }
 
-    /** The memory that is kept for subscribers that are slightly behind. */
+    /** The memory of records buffered for subscribers that are slightly behind. */
     public long keptBytes() {
         return ringBytes.get() + encodings.cachedBytes();
     }
 
-    /** Reads committed records. */
+    /** The {@code read_committed} reader. */
     public PartitionReader reader() {
         return committed;
     }
@@ -122,7 +122,7 @@ public final class SharedFetches {
         return committed.sleeper()::start;
     }
 
-    /** The schemas that what is read may have. */
+    /** The schemas that the fetched records may use. */
     public KnownSchemas schemas() {
         return schemas;
     }
@@ -135,7 +135,7 @@ public final class SharedFetches {
         return limits;
     }
 
-    /** One permit for each subscription that holds a chunk of its own. */
+    /** One permit for each subscription that holds its own chunk. */
     Semaphore catchUpReads() {
         return catchUpReads;
     }

@@ -7,31 +7,30 @@ import io.taffrail.plan.Times;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where a reader begins, as it says in {@code from}. */
+/** Where a reader starts, as specified in {@code from}. */
 public sealed interface StartPosition {
 
-    /** At the first record that is still there. */
+    /** At the first record that is still in the log. */
     record Earliest() implements StartPosition {}
 
-    /** With the next record that is written. */
+    /** At the next record that is written. */
     record Latest() implements StartPosition {}
 
     /** With the last {@code count} records of each partition. */
     record Last(long count) implements StartPosition {}
 
-    /** With the first record that is not older. */
+    /** At the first record with this or a later timestamp. */
     record Since(long timestampMs) implements StartPosition {}
 
     /**
-     * With the latest record of each key, as the table of a compacted topic has them. For streams
-     * and sockets without a group.
+     * With the latest record of each key, from the table of a compacted topic. For streams and
+     * sockets without a group.
      */
     record Table() implements StartPosition {}
 
     /**
-     * At given offsets; partitions that are not named begin at their first record.
-     *
-     * @param isResumed whether a client returns with the position that it was given
+     * At the given offsets; partitions that are not listed start at their first record.
+     * @param isResumed whether a client is resuming from a position that it was given
      */
     record At(ResumeToken token, boolean isResumed) implements StartPosition {
         public At(Map<TopicPartition, Long> nextOffsets) {
@@ -44,11 +43,10 @@ public sealed interface StartPosition {
     }
 
     /**
-     * Reads {@code earliest}, {@code latest}, {@code table}, {@code -100}, an ISO time,
-     * milliseconds since 1970, a duration such as {@code 10m} or {@code PT10M}, or a resume token
-     * with or without {@code resume:}.
-     *
-     * @throws IllegalArgumentException naming what can be given
+     * Parses {@code earliest}, {@code latest}, {@code table}, {@code -100}, an ISO time, epoch
+     * milliseconds, a duration such as {@code 10m} or {@code PT10M}, or a resume token with or
+     * without {@code resume:}.
+     * @throws IllegalArgumentException with a message that lists the valid forms
      */
     static StartPosition parse(String text, long nowMs) {
         StartPosition position = parseOrNull(text, nowMs);

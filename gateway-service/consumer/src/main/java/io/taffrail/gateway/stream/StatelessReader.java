@@ -8,7 +8,7 @@ import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a page without keeping any state: the answer has the position of the next page, so a lost
- * answer loses no record. It blocks, so it belongs on a virtual thread.
+ * Reads a page without keeping any state: the response contains the position of the next page, so a
+ * lost response loses no record. It blocks, so it belongs on a virtual thread.
  */
 public final class StatelessReader {
 
@@ -34,14 +34,14 @@ public final class StatelessReader {
     private final KnownSchemas schemas;
 
     /**
-     * @param schemas that the records may have
+     * @param schemas the schemas that the records may use
      */
     public StatelessReader(PartitionReader reader, KnownSchemas schemas) {
         this.schemas = schemas;
         this.reader = reader;
     }
 
-    /** The same with what that isolation sees. */
+    /** Returns a reader with the given isolation level. */
     public StatelessReader of(Isolation isolation) {
         return new StatelessReader(reader.of(isolation), schemas);
     }
@@ -50,11 +50,10 @@ public final class StatelessReader {
     public record Slice(FetchedChunk chunk, BitSet records) {}
 
     /**
-     * Reads about {@code bytesMax} bytes, and gives up to {@code limit} records of them.
-     *
-     * @param ends where to stop; partitions that are not named are read to the end of the log
-     * @param filter what to leave out; a page of which nothing is left says still where the next
-     *     one begins
+     * Reads about {@code bytesMax} bytes, and returns up to {@code limit} records from them.
+     * @param ends where to stop; partitions that are not listed are read to the log end
+     * @param filter selects records; a page without any match still reports where the next page
+     * starts
      */
     public Reading read(
             Map<TopicPartition, Long> positions,
@@ -65,7 +64,7 @@ public final class StatelessReader {
         return new Reading(positions, ends, limit, bytesMax, filter);
     }
 
-    /** Reads a page again, whose end is known by now. */
+    /** Reads a page again, up to its known end. */
     public Reading readUpTo(
             ResumeToken end, Map<TopicPartition, Long> positions, @Nullable RecordFilter filter) {
         return new Reading(positions, end.nextOffsets(), Integer.MAX_VALUE, Long.MAX_VALUE, filter);
@@ -122,7 +121,7 @@ public final class StatelessReader {
             return partitions.isEmpty() || left <= 0 || bytesLeft <= 0;
         }
 
-        /** Whether something was fetched. */
+        /** Whether reading has started. */
         public boolean hasBegun() {
             return hasBegun;
         }
@@ -133,9 +132,8 @@ public final class StatelessReader {
         }
 
         /**
-         * The next records; none when the page ends.
-         *
-         * @param fetchBytes about how much to read at once
+         * Returns the next records, or none at the end of the page.
+         * @param fetchBytes the approximate size of one fetch
          */
         public Answer<List<Slice>> read(int fetchBytes) {
             hasBegun = true;
@@ -171,7 +169,7 @@ public final class StatelessReader {
         private boolean mayEndEarly(TopicPartition partition, Rejected why) {
             return hasRecords
                     && !ends.containsKey(partition)
-                    && why.reason() == Rejection.OFFSET_NOT_AVAILABLE;
+                    && why.reason() == ErrorCode.OFFSET_NOT_AVAILABLE;
         }
 
         private List<Slice> take(FetchedChunk chunk) throws CorruptBatchException {
@@ -198,7 +196,7 @@ public final class StatelessReader {
         }
     }
 
-    /** The first records before {@code end} that pass, no more than {@code limit}. */
+    /** The first matching records before {@code end}, at most {@code limit}. */
     private static BitSet first(
             FetchedChunk chunk, int end, int limit, @Nullable RecordFilter filter)
             throws CorruptBatchException {
@@ -211,9 +209,8 @@ public final class StatelessReader {
     }
 
     /**
-     * Waits until one of the partitions has a record, or all have waited for nothing. Markers and
-     * records of aborted transactions are none, so a wait goes on behind them.
-     *
+     * Waits until one of the partitions has a record, or the time expires. Markers and records of
+     * aborted transactions do not count, so the wait continues after them.
      * @param isCancelled checked about once a second on the calling thread; true ends the wait
      */
     public void awaitAny(

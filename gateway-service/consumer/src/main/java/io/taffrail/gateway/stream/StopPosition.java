@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a reader stops, as it says in {@code to}: before a time, before the offsets of a resume
- * token, or at the end of the log as it is now.
+ * Where a reader stops, as specified in {@code to}: before a time, before the offsets of a resume
+ * token, or at the current end of the log.
  */
 public sealed interface StopPosition {
 
     /** Before the next record that is written. */
     record End() implements StopPosition {}
 
-    /** Before the first record that is not older. */
+    /** Before the first record with this or a later timestamp. */
     record Before(StartPosition.Since time) implements StopPosition {}
 
-    /** Before given offsets; partitions that are not named are read to their end. */
+    /** Before the given offsets; partitions that are not listed are read to their end. */
     record At(ResumeToken token) implements StopPosition {
         public At(Map<TopicPartition, Long> offsets) {
             this(new ResumeToken(offsets));
@@ -27,9 +27,8 @@ public sealed interface StopPosition {
     }
 
     /**
-     * Reads a time in the forms of {@link StartPosition}, a resume token, or {@code latest}.
-     *
-     * @throws IllegalArgumentException naming what can be given
+     * Parses a time in the forms of {@link StartPosition}, a resume token, or {@code latest}.
+     * @throws IllegalArgumentException with a message that lists the valid forms
      */
     static StopPosition parse(String text, long nowMs) {
         return switch (StartPosition.parseOrNull(text, nowMs)) {
@@ -45,7 +44,7 @@ public sealed interface StopPosition {
         };
     }
 
-    /** The offsets behind the last records, none beyond the end of the log. */
+    /** The exclusive end offsets, none of which is beyond the log end. */
     default Answer<Map<TopicPartition, Long>> resolve(
             Subscriptions subscriptions, List<TopicPartition> partitions, Isolation isolation) {
         Answer<Map<TopicPartition, Long>> ends =

@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a subscriber asks for.
- *
- * @param right which topics, and whether they may be read
- * @param partitions the partitions to read, or empty for all, also those that are added later
- * @param filter null for every record; that of the reader's token is always added
- * @param batchMax the most records that are sent as one message
- * @param recordsMax after how many records the subscription is complete, or -1 for never
- * @param isolation what it sees of transactions
+ * The options of a subscription.
+ * @param right the topics, and the permission to read them
+ * @param partitions the partitions to read, or empty for all, including those added later
+ * @param filter null for every record; the restriction of the reader's token is always added
+ * @param batchMax the maximum number of records in one message
+ * @param recordsMax the number of records after which the subscription is complete, or -1 for no
+ * limit
+ * @param isolation the isolation level
  */
 public record SubscribeOptions(
         ReadRight right,
@@ -34,7 +34,7 @@ public record SubscribeOptions(
         filter = RecordFilter.within(right.scope(), filter);
     }
 
-    /** For committed records. */
+    /** For {@code read_committed}. */
     public SubscribeOptions(
             ReadRight right,
             List<Integer> partitions,
@@ -62,7 +62,7 @@ public record SubscribeOptions(
         return right.topics();
     }
 
-    /** Whether nothing is asked for that needs a look into the batches. */
+    /** Whether no option requires reading the records inside the batches. */
     public boolean isAsStored() {
         return filter == null
                 && encoding.shape() == Shape.RECORD

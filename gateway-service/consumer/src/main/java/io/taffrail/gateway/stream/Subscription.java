@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a subscriber stands: a position per partition, its credit, whether it paused. No thread and
- * no I/O; owned by the thread that runs the subscription.
+ * The state of a subscriber: its position in each partition, its credit, and whether it is paused.
+ * It has no thread and no I/O, and is owned by the thread that runs the subscription.
  */
 public final class Subscription {
 
@@ -45,7 +45,7 @@ public final class Subscription {
         private boolean isLive;
         private boolean isNewPosition = true;
 
-        /** Of a subscription that begins with a table, until it has passed that. */
+        /** Set for a subscription that starts with a table, until it has passed the table. */
         private @Nullable LatestOnly latestOnly;
 
         Cursor(TopicPartition partition, long position) {
@@ -61,7 +61,7 @@ public final class Subscription {
             return position;
         }
 
-        /** Null when any topic of the name is meant. */
+        /** Null if any topic with that name is accepted. */
         @Nullable UUID topicId() {
             return topicId;
         }
@@ -79,7 +79,7 @@ public final class Subscription {
             return isRemoved;
         }
 
-        /** What leaves out records at the present position, or null for nothing. */
+        /** The table filter that applies at the current position, or null. */
         @Nullable LatestOnly latestOnly() {
             if (latestOnly != null && latestOnly.isOverAt(position)) {
                 latestOnly = null;
@@ -89,7 +89,8 @@ public final class Subscription {
     }
 
     /**
-     * @param recordsMax after how many records it is complete; {@link SubscribeOptions#NO_LIMIT}
+     * @param recordsMax the number of records after which it is complete, or {@link
+     * SubscribeOptions#NO_LIMIT}
      */
     public Subscription(Map<TopicPartition, Long> positions, Credit credit, long recordsMax) {
         this(credit, recordsMax, false);
@@ -137,7 +138,10 @@ public final class Subscription {
         shortTopicIds = Map.copyOf(all);
     }
 
-    /** Replaces the positions in recreated topics; the subscriber is told first. */
+    /**
+     * Replaces the positions in recreated topics. The subscriber is notified before it gets
+     * records.
+     */
     Subscription restartingAt(Map<TopicPartition, Long> starts) {
         restarts = new ArrayList<>();
         for (Cursor cursor : cursors) {
@@ -156,7 +160,7 @@ public final class Subscription {
         return taken;
     }
 
-    /** Begins with the latest record of each key, and goes on with all that come. */
+    /** Starts with the latest record of each key, and continues with all new records. */
     Subscription beginningWith(Map<TopicPartition, TablePart> tables) {
         for (Cursor cursor : cursors) {
             TablePart table = tables.get(cursor.partition);
@@ -170,7 +174,7 @@ public final class Subscription {
         return new Subscription(credit, recordsMax, true);
     }
 
-    /** Whether its partitions come and go by assignment, and not as those of the topic do. */
+    /** Whether its partitions follow a group's assignment, rather than the topic's partitions. */
     boolean isAssigned() {
         return isAssigned;
     }
@@ -203,10 +207,9 @@ public final class Subscription {
     }
 
     /**
-     * Ends a partition.
-     *
-     * @return the offset of the next record that would have been sent, or null when it was not
-     *     there
+     * Removes a partition.
+     * @return the offset of the next record that would have been sent, or null if the subscription
+     * does not have the partition
      */
     public @Nullable Long remove(TopicPartition partition) {
         for (Cursor cursor : cursors) {
@@ -243,7 +246,7 @@ public final class Subscription {
         return !isPaused && !credit.isExhausted() && !isComplete();
     }
 
-    /** Whether all the records that were asked for were sent. */
+    /** Whether all requested records have been sent. */
     public boolean isComplete() {
         return recordsLeft == 0;
     }
@@ -267,22 +270,22 @@ public final class Subscription {
         return count;
     }
 
-    /** Records that these records were handed to the receiver. */
+    /** Updates the credit and the position after records were passed to the receiver. */
     public void sent(Cursor cursor, long nextOffset, int count, int bytes) {
         credit.spend(count, bytes);
         if (recordsLeft > 0) {
-            // A whole batch may bring more than were asked for.
+            // A whole batch may contain more records than were requested.
             recordsLeft = Math.max(0, recordsLeft - count);
         }
         cursor.position = nextOffset;
     }
 
-    /** Moves without sending: over gaps, markers and what the filter leaves out. */
+    /** Advances without sending, past gaps, markers and filtered records. */
     public void moveTo(Cursor cursor, long nextOffset) {
         cursor.position = nextOffset;
     }
 
-    /** Begins again at other positions, as after a seek. */
+    /** Restarts at the given positions. */
     public void seek(Map<TopicPartition, Long> positions) {
         for (Cursor cursor : cursors) {
             Long position = positions.get(cursor.partition);

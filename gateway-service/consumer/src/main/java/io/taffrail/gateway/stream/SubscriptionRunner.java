@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.stream.Subscription.Cursor;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.CorruptBatchException;
 import java.io.IOException;
 import java.util.List;
@@ -19,13 +19,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one subscription: takes chunks from the shared ring, or fetches by itself what the ring no
- * longer has, and hands them to the sink. It does so on the thread that calls {@link #run}, or
- * after {@link #start} on one that is there only while there is something to do. Other threads
- * change it by {@link #tell}, which runs between two chunks.
+ * Runs one subscription: takes chunks from the shared ring, fetches what the ring no longer has,
+ * and passes the records to the sink. It runs on the thread that calls {@link #run} or, after
+ * {@link #start}, on a thread that exists only while there is work. Other threads change it through
+ * {@link #tell}, whose commands run between two chunks.
  *
- * <p>No chunk is held during a wait for the receiver, so a slow subscriber takes memory only for
- * its position.
+ * <p>No chunk is held during a wait for the receiver, so a slow subscriber uses memory only for its
+ * position.
  */
 public final class SubscriptionRunner {
 
@@ -49,7 +49,7 @@ public final class SubscriptionRunner {
     private volatile boolean isStopped;
     private volatile @Nullable Rejected failure;
 
-    /** Whether there is work to do when a second has passed. */
+    /** Whether the next tick has work to do. */
     private volatile boolean isTickAwaited;
 
     private volatile boolean isComplete;
@@ -87,7 +87,7 @@ public final class SubscriptionRunner {
         this.growth = new TopicGrowth(metadata, options, subscription);
     }
 
-    /** Has the running thread change the subscription; any thread may call. */
+    /** Submits a change to the subscription, which the running thread applies. Any thread. */
     public void tell(Consumer<Subscription> command) {
         commands.add(command);
         wakeup.signal();
@@ -98,27 +98,26 @@ public final class SubscriptionRunner {
         return isComplete;
     }
 
-    /** The receiver takes more; any thread may call. */
+    /** Signals that the receiver accepts more. Any thread. */
     public void goOn() {
         wakeup.signal();
     }
 
-    /** Ends the run soon; any thread may call. */
+    /** Requests the run to stop. Any thread. */
     public void stop() {
         isStopped = true;
         wakeup.signal();
     }
 
-    /** Ends the run soon, and tells the receiver why; any thread may call. */
+    /** Requests the run to stop, and reports the error to the receiver. Any thread. */
     public void fail(Rejected why) {
         failure = why;
         wakeup.signal();
     }
 
     /**
-     * Sends until the subscription is stopped, is complete, or cannot go on.
-     *
-     * @throws IOException when the receiver is gone
+     * Sends until the subscription is stopped, is complete, or cannot continue.
+     * @throws IOException if the receiver has disconnected
      */
     public void run() throws IOException {
         begin();
@@ -132,9 +131,9 @@ public final class SubscriptionRunner {
     }
 
     /**
-     * Does the same on threads of its own, each of which lasts while there is something to do.
-     *
-     * @return completes when it is over; with an {@link IOException} when the receiver is gone
+     * As above, on threads that exist only while there is work.
+     * @return completes when it has ended; fails with an {@link IOException} if the receiver has
+     * disconnected
      */
     public CompletableFuture<Void> start() {
         var over = new CompletableFuture<Void>();
@@ -151,7 +150,7 @@ public final class SubscriptionRunner {
         try {
             while (work()) {
                 if (wakeup.rest()) {
-                    // Another thread may run it already.
+                    // Another thread may already be running it.
                     return;
                 }
             }
@@ -177,7 +176,7 @@ public final class SubscriptionRunner {
         joined.leave(_ -> true);
     }
 
-    /** Another second has passed. Any thread may call; most subscriptions are not woken. */
+    /** Called once a second, on any thread. Most subscriptions are not woken. */
     void tick() {
         if (isTickAwaited || growth.isThere() || options.right().objection() != null) {
             wakeup.signal();
@@ -185,8 +184,7 @@ public final class SubscriptionRunner {
     }
 
     /**
-     * Sends what there is.
-     *
+     * Sends the available records.
      * @return whether there may be more after the next signal
      */
     private boolean work() throws IOException {
@@ -214,7 +212,7 @@ public final class SubscriptionRunner {
         return true;
     }
 
-    /** Who has read too much gets the rest later. */
+    /** A subscriber that has exceeded its quota gets the remaining records later. */
     private boolean mustWait() {
         boolean isTooMuch = options.right().overQuota() != null;
         mustTryAgain |= isTooMuch;
@@ -321,8 +319,8 @@ public final class SubscriptionRunner {
     }
 
     /**
-     * Reads what the ring lacks. Only so many subscriptions at a time hold a chunk of their own, so
-     * nothing is sent in between that could block on a receiver.
+     * Fetches records that the ring lacks. Only a limited number of subscriptions may hold their
+     * own chunk at a time, so nothing that could block on a receiver is sent meanwhile.
      */
     private boolean sendAlone(Cursor cursor) throws IOException {
         Rejected refusal;
@@ -396,13 +394,16 @@ public final class SubscriptionRunner {
         return true;
     }
 
-    /** Asked after a read: reads go by name, so they may be of a later topic. */
+    /**
+     * Checked after a read: reads use the topic name, so they may return records of a recreated
+     * topic.
+     */
     private boolean endsWithTopic(Cursor cursor) throws IOException {
         UUID topicId = cursor.topicId();
         if (topicId != null && metadata.image().topic(topicId) == null) {
             end(
                     new Rejected(
-                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic " + cursor.partition().topic() + " was deleted"));
         }
         return hasEnded;

@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -15,10 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Makes a runnable subscription from the options of a subscriber. Blocks until the offsets are
- * known.
- */
+/** Creates runnable subscriptions from subscribers' options. Blocks until the offsets are known. */
 public final class Subscriptions {
 
     private static final long REFRESH_MS = 1_000;
@@ -51,9 +48,9 @@ public final class Subscriptions {
                 topic -> EmptyOffsets.mayBeIn(metadata.image(), tables.isCompacted(topic)));
     }
 
-    /** The partitions that are meant, all of them or the given ones of each topic. */
+    /** The selected partitions: all of each topic, or the given ones. */
     public Answer<List<TopicPartition>> partitions(ReadRight right, List<Integer> wanted) {
-        // First, so that no one learns which topics there are.
+        // Checked first, so that an unauthorized caller cannot learn which topics exist.
         Rejected objection = right.objection();
         if (objection == null) {
             objection = right.overQuota();
@@ -85,7 +82,7 @@ public final class Subscriptions {
             for (int partition : wanted) {
                 if (topic.partition(partition) == null) {
                     return Answer.refused(
-                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic "
                                     + name
                                     + " has no partition "
@@ -99,13 +96,13 @@ public final class Subscriptions {
         return Answer.of(partitions);
     }
 
-    /** Where each of the partitions begins. */
+    /** The start offset of each selected partition. */
     public Answer<Map<TopicPartition, Long>> positions(
             ReadRight right, List<Integer> wanted, StartPosition from, Isolation isolation) {
         return partitions(right, wanted).flatMap(found -> positions(found, from, isolation));
     }
 
-    /** Where each of these begins. */
+    /** The start offset of each of these partitions. */
     public Answer<Map<TopicPartition, Long>> positions(
             List<TopicPartition> partitions, StartPosition from, Isolation isolation) {
         if (from instanceof StartPosition.At at) {
@@ -114,13 +111,13 @@ public final class Subscriptions {
         }
         return from instanceof StartPosition.Table
                 ? Answer.refused(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "from=table applies only to a new stream or socket: for a page of the table, use GET"
                                 + " /topics/{topic}/table")
                 : positions(isolation).resolve(from, partitions);
     }
 
-    /** The same as a token, which names the topics as they were before the lookup. */
+    /** The start offsets as a token, with the topic ids from before the lookup. */
     public Answer<ResumeToken> start(
             List<TopicPartition> partitions, StartPosition from, Isolation isolation) {
         MetadataImage image = metadata.image();
@@ -162,7 +159,7 @@ public final class Subscriptions {
                 .map(subscription -> subscription.in(image));
     }
 
-    /** The partitions of a recreated topic start where {@code on_reset} says. */
+    /** The partitions of a recreated topic start as {@code on_reset} specifies. */
     private Answer<Subscription> resume(
             SubscribeOptions options,
             Credit credit,
@@ -203,20 +200,17 @@ public final class Subscriptions {
                 fetches, metadata, options, subscription, sink, clock::nanoTime);
     }
 
-    /** The cluster as this gateway knows it now. */
+    /** This gateway's current metadata image. */
     public MetadataImage image() {
         return metadata.image();
     }
 
-    /**
-     * The same for callers that pass the reason on to their client when the cluster is not known
-     * yet.
-     */
+    /** The current image, or an error for the client if there is no metadata yet. */
     public Answer<MetadataImage> known() {
         return metadata.known();
     }
 
-    /** Reads committed records, unless it is told otherwise. */
+    /** Uses {@code read_committed} by default. */
     public StatelessReader statelessReader() {
         return new StatelessReader(fetches.reader(), fetches.schemas());
     }

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of a compacted topic as a table: which record of each key is the latest. Any
- * thread.
+ * One partition of a compacted topic as a table, which identifies the latest record of each key.
+ * Thread-safe.
  */
 public interface TablePart {
 
@@ -30,19 +30,22 @@ public interface TablePart {
 
     /**
      * The latest record of one encoding of a key.
-     *
-     * @param key as it is stored, or null if only the record has that
-     * @param rowTimestampMs of the row's record in this partition; -1 if the row is deleted there
+     * @param key the stored key, or null if it must be read from the record
+     * @param rowTimestampMs the timestamp of the row's record in this partition; -1 if the row is
+     * deleted there
      */
     record StoredEncoding(long offset, byte @Nullable [] key, long rowTimestampMs) {}
 
     /** The key's encodings without a tombstone; empty unless its schema has several versions. */
     List<StoredEncoding> encodings(byte[] key);
 
-    /** The present state of all partitions that were opened together. */
+    /** The current state of all partitions that were opened together. */
     Snapshot snapshot();
 
-    /** Partitions that ignore later records. It holds memory for the keys that change. */
+    /**
+     * A view of the partitions that ignores later records. It holds memory for the keys that
+     * change.
+     */
     interface Snapshot extends AutoCloseable {
         Map<TopicPartition, TablePart> parts();
 

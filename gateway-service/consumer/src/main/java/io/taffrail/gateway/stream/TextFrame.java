@@ -20,7 +20,7 @@ public final class TextFrame {
 
     /**
      * Writes the header for the payload that follows the {@link #HEADER_BYTES_MAX} bytes reserved
-     * at {@code at}, and closes what is left of the gap.
+     * at {@code at}, and removes the unused reserved bytes.
      */
     public static void close(JsonBytes out, int at) {
         int length = out.size() - at - HEADER_BYTES_MAX;
@@ -38,7 +38,7 @@ public final class TextFrame {
         write(out, at, FIN_TEXT, length);
     }
 
-    /** The same for a binary frame. */
+    /** As above, for a binary frame. */
     public static void writeBinary(JsonBytes out, int at, int length) {
         write(out, at, FIN_BINARY, length);
     }

@@ -23,12 +23,12 @@ final class TopicGrowth {
         this.followed = isOfAll ? subscription.cursors().size() : 0;
     }
 
-    /** Any thread. */
+    /** Whether the partition count has changed. Any thread. */
     boolean isThere() {
         return partitions() != followed;
     }
 
-    /** Adds the new partitions from their start; on the thread of the subscription. */
+    /** Adds the new partitions, from their start. Call it on the subscription's thread. */
     void follow(Subscription subscription) {
         int now = partitions();
         if (now == followed) {

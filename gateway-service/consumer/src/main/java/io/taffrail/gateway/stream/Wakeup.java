@@ -4,17 +4,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets a subscription work only while there is something to do. A signal that comes while it works
- * is kept, so none is lost; signals that come together count as one. An idle subscription has no
- * timer, because a timer for each of a thousand subscribers on each record would cost more than the
- * record.
+ * Wakes a subscription when it has work. A signal that arrives while it is working is kept, so none
+ * is lost, and concurrent signals are coalesced. An idle subscription has no timer, because setting
+ * one for each of a thousand subscribers on every record would cost more than the record.
  */
 public final class Wakeup {
 
     private enum State {
         RESTING,
         WORKING,
-        /** Working, with a signal that was not handled yet. */
+        /** Working, with a pending signal. */
         CALLED
     }
 
@@ -33,17 +32,16 @@ public final class Wakeup {
     }
 
     /**
-     * Sets the task that a signal starts while the subscription is idle; to be called before it is
-     * idle for the first time.
+     * Sets the task that a signal starts while the subscription is idle. Call it before the
+     * subscription first becomes idle.
      */
     void onSignal(Runnable start) {
         resume = start;
     }
 
     /**
-     * Ends the work, if there was no signal.
-     *
-     * @return false when a signal came meanwhile, so that the work goes on
+     * Becomes idle, unless a signal is pending.
+     * @return false if a signal is pending, so that the work must continue
      */
     boolean rest() {
         if (state.compareAndSet(State.WORKING, State.RESTING)) {
@@ -54,8 +52,7 @@ public final class Wakeup {
     }
 
     /**
-     * Blocks the calling thread, which is the one that works, until there is a signal. Interruption
-     * ends the wait like a signal.
+     * Blocks the worker thread until there is a signal. An interrupt ends the wait like a signal.
      */
     void await() {
         Thread worker = Thread.currentThread();

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One write that depends on the latest record of its key. Others may write after the lookup, so the
  * partition's leader decides, and the key is looked up again if it has changed.
- *
- * @param partitions all of the topic
+ * @param partitions all partitions of the topic
  */
 public record ConditionalWrite(
         TableReader reader,
@@ -24,7 +23,9 @@ public record ConditionalWrite(
 
     private static final int ATTEMPTS_MAX = 8;
 
-    /** What to write, and when. {@code latest} is null for a key without a record. */
+    /**
+     * What to write, and under which condition. {@code latest} is null for a key without a record.
+     */
     public interface Request {
         boolean allows(@Nullable TableRecord latest);
 
@@ -36,11 +37,11 @@ public record ConditionalWrite(
     /** Nothing was written unless it is {@link Written}. */
     public sealed interface Outcome {}
 
-    /** The record has replaced what was found. */
+    /** The record has replaced the one that was found. */
     public record Written(KeyLookup replaced, int partition, AppendOutcome.Appended appended)
             implements Outcome {}
 
-    /** The request does not allow the key's latest record. */
+    /** The key's latest record does not meet the request's condition. */
     public record NotAllowed(@Nullable TableRecord latest) implements Outcome {}
 
     /** An open transaction hides whether the key has a newer record. */

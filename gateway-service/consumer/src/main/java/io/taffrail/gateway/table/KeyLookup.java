@@ -9,11 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a table says of a key.
- *
- * @param records the latest record of each partition that has the key, the newest first. Producers
- *     of different libraries may send a key to different partitions
- * @param tables the partitions, as they were looked at
+ * The result of looking up a key in a table.
+ * @param records the latest record of each partition that has the key, newest first. Producers of
+ * different libraries may send a key to different partitions
+ * @param tables the partitions as they were at the lookup
  */
 public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart> tables) {
 
@@ -44,7 +43,7 @@ public record KeyLookup(List<TableRecord> records, Map<TopicPartition, TablePart
                                         && each.offset() == key.offset());
     }
 
-    /** Up to where that partition was looked at. */
+    /** The offset up to which that partition was searched. */
     public long searchedTo(TopicPartition partition) {
         TablePart table = tables.get(partition);
         return table == null ? 0 : table.endOffset();

@@ -7,7 +7,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One record or tombstone for each key, in memory that is counted. Not thread-safe. */
+/** One record or tombstone for each key, with memory accounting. Not thread-safe. */
 final class LatestRecords {
     private final LongPredicate hasRoom;
     private final KeyIndex records;
@@ -20,7 +20,7 @@ final class LatestRecords {
     record Entry(long offset, long timestampMs, boolean isTombstone) {}
 
     /**
-     * @param hasRoom takes that much more memory, or less for a negative number, if there is any
+     * @param hasRoom tries to reserve that many additional bytes; a negative number releases memory
      */
     LatestRecords(LongPredicate hasRoom, IndexSpace space) {
         this.hasRoom = hasRoom;

@@ -26,7 +26,7 @@ final class LogEnds {
         this.executor = executor;
     }
 
-    /** The ends as they were at a moment after the call. */
+    /** The end offsets as of some moment after the call. */
     synchronized CompletableFuture<Answer<Map<TopicPartition, Long>>> ask() {
         if (next == null) {
             next = last.handle((_, _) -> true).thenComposeAsync(_ -> send(), executor);

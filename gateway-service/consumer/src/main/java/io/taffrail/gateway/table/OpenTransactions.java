@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 /** Waits for open transactions that hide an offset from {@code read_committed} consumers. */
 public final class OpenTransactions {
 
-    /** Together more than a second, in which most transactions end. */
+    /** The retries total more than a second, within which most transactions end. */
     private static final int RETRIES_MAX = 8;
 
     private static final Backoff BACKOFF = new Backoff(5, 1_000);

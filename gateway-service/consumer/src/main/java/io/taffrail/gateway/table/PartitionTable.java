@@ -16,8 +16,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest records of one partition, as far as it has been read. One thread reads, any thread
- * looks up. The index has a lock, and the waiters another one, which is never held for long.
+ * The latest records of one partition, as far as it has been read. One thread reads the log, and
+ * any thread may look up keys. The index has one lock and the waiters another, which is never held
+ * for long.
  */
 final class PartitionTable {
 
@@ -38,7 +39,7 @@ final class PartitionTable {
     private record Waiter(long offset, CompletableFuture<Boolean> reached) {}
 
     /**
-     * @param hasRoom takes that much more memory, or less for a negative number, if there is any
+     * @param hasRoom tries to reserve that many additional bytes; a negative number releases memory
      */
     PartitionTable(LongPredicate hasRoom, IndexSpace space) {
         this.index = new LatestRecords(hasRoom, space);
@@ -47,10 +48,9 @@ final class PartitionTable {
     }
 
     /**
-     * Takes in what comes next.
-     *
+     * Applies the next records.
      * @param keepsTombstones whether other partitions may have records that a tombstone deletes
-     * @return false when there is no memory for its keys
+     * @return false if there is no memory for their keys
      */
     synchronized boolean take(Read.Records records, boolean keepsTombstones, KeyVersions keys)
             throws CorruptBatchException {
@@ -115,10 +115,10 @@ final class PartitionTable {
         }
     }
 
-    /** The log does not have the position, and is read on from that offset. */
+    /** The position is out of range, so reading continues at that offset. */
     synchronized void restartAt(long offset) {
         if (offset < position) {
-            // What was read is not in the log any more.
+            // The log no longer has the records that were read.
             index.clear();
             if (encodings != null) {
                 encodings.clear();
@@ -143,7 +143,7 @@ final class PartitionTable {
         }
     }
 
-    /** It is no longer read, so nothing waits any longer. */
+    /** Marks the table as no longer read, and releases all waiters. */
     void end() {
         isOver = true;
         wake();

@@ -2,7 +2,9 @@ package io.taffrail.gateway.table;
 
 import java.util.UUID;
 
-/** The entity tags of one record. The topic id tells it from a record of a recreated topic. */
+/**
+ * The entity tags of one record. The topic id distinguishes it from a record of a recreated topic.
+ */
 public record RecordTag(UUID topicId, int partition, long offset) {
 
     /** The {@code ETag} of the record as JSON. */

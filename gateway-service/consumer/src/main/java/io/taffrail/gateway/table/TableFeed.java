@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +61,7 @@ final class TableFeed {
                 .thenAcceptAsync(read -> onRead(partition, read, failures), scheduler)
                 .exceptionally(e -> {
                     LOG.error("cannot read {} into its table", partition, e);
-                    table.fail(new Rejected(Rejection.UNKNOWN_SERVER_ERROR, e.toString()));
+                    table.fail(new Rejected(ErrorCode.UNKNOWN_SERVER_ERROR, e.toString()));
                     return null;
                 });
     }

@@ -7,10 +7,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored keys that a request may mean.
- *
- * @param forms the bytes that this key may have in the log, of which a new record gets the first
- * @param numbers other keys, a long and an int, that the request means if this key has no record
+ * The stored keys that a request may refer to.
+ * @param forms the byte forms that this key may have in the log; a new record uses the first
+ * @param numbers alternative keys, a long and an int, that apply if this key has no record
  */
 public record TableKey(List<byte[]> forms, List<byte[]> numbers) {
 
@@ -19,14 +18,17 @@ public record TableKey(List<byte[]> forms, List<byte[]> numbers) {
         return new TableKey(forms, List.of());
     }
 
-    /** A key without a format. The int 825373492 is left out: it has the bytes of the text 1234. */
+    /**
+     * A key without a format. An int whose bytes are text is omitted: 825373492 has the bytes of
+     * the text 1234.
+     */
     public static TableKey ofTextOrNumber(String text, List<byte[]> forms) {
         return new TableKey(
                 forms,
                 KeyBytes.numbers(text).stream().filter(bytes -> !KeyBytes.isText(bytes)).toList());
     }
 
-    /** Whether only the table can tell its bytes: a text or a number. */
+    /** Whether only the table can determine if the key is a text or a number. */
     public boolean isAmbiguous() {
         return forms.size() == 1 && !numbers.isEmpty();
     }
@@ -47,7 +49,7 @@ public record TableKey(List<byte[]> forms, List<byte[]> numbers) {
         return Stream.concat(forms.stream(), numbers.stream()).toList();
     }
 
-    /** Of the records of all candidates, those of the one key that is meant. */
+    /** Narrows the records of all candidates to those of the intended key. */
     KeyLookup choose(KeyLookup found) {
         KeyLookup chosen = found.only(forms);
         for (byte[] number : numbers) {

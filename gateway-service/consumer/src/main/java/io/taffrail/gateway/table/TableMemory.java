@@ -2,7 +2,7 @@ package io.taffrail.gateway.table;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the memory of all tables of a gateway. Any thread. */
+/** Tracks the memory of all tables of a gateway. Thread-safe. */
 final class TableMemory {
 
     private final long bytesMax;
@@ -17,7 +17,7 @@ final class TableMemory {
     }
 
     /**
-     * @return false, with nothing taken, when there is less left
+     * @return false, with nothing reserved, if too little is available
      */
     boolean take(long bytes) {
         long before = taken.getAndUpdate(now -> now + bytes > bytesMax ? now : now + bytes);

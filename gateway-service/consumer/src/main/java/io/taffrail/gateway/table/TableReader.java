@@ -12,7 +12,7 @@ import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.stream.TablePart.StoredEncoding;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Scheduler;
@@ -33,10 +33,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the latest record of a key: the table has its offset, and the log the record. */
+/**
+ * Finds the latest record of a key: looks up its offset in the table, and reads the record from the
+ * log.
+ */
 public final class TableReader implements StoredKeys {
 
-    /** A batch comes whole, however little is asked for. */
+    /** A fetch returns a whole batch, however few bytes it requests. */
     private static final int FETCH_BYTES = 1024;
 
     private static final int ATTEMPTS_MAX = 8;
@@ -48,7 +51,7 @@ public final class TableReader implements StoredKeys {
     private final Scheduler scheduler;
     private final Isolation isolation;
 
-    /** For committed records. */
+    /** For {@code read_committed}. */
     public TableReader(
             Tables tables, PartitionReader reader, KnownSchemas schemas, Scheduler scheduler) {
         this(tables, reader, schemas, scheduler, Isolation.COMMITTED);
@@ -67,25 +70,29 @@ public final class TableReader implements StoredKeys {
         this.isolation = isolation;
     }
 
-    /** The same with what that isolation sees. */
+    /** Returns a reader with the given isolation level. */
     public TableReader of(Isolation other) {
         return other == isolation
                 ? this
                 : new TableReader(tables, reader, schemas, scheduler, other);
     }
 
-    /** Whether {@link #find} would wait for a long log to be read, or fail for its many keys. */
+    /**
+     * Whether {@link #find} would wait for a long log to be read, or fail because there are too
+     * many keys.
+     */
     public CompletableFuture<Boolean> isUnavailable(String topic) {
         return tables.isUnavailable(topic, isolation);
     }
 
-    /** Where a record should be. */
+    /** The expected location of a record. */
     private record Place(
             UUID topicId, TopicPartition partition, long offset, byte[] key, TablePart table) {}
 
     /**
-     * @param partitions all of the topic
-     * @param atLeast offsets up to which to look, beyond the ends that the leaders name
+     * @param partitions all partitions of the topic
+     * @param atLeast offsets that the lookup must reach, even beyond the end offsets that the
+     * leaders report
      */
     public CompletableFuture<Answer<KeyLookup>> find(
             List<TopicPartition> partitions, TableKey key, Map<TopicPartition, Long> atLeast) {
@@ -103,9 +110,7 @@ public final class TableReader implements StoredKeys {
                 .map(parts -> key -> encodings(topic.id(), parts, key));
     }
 
-    /**
-     * The encodings of a key that a lookup has passed over, and that compaction retains. Blocks.
-     */
+    /** The encodings of a key that a lookup has skipped, and that compaction retains. Blocks. */
     public Answer<List<StoredKey>> superseded(UUID topicId, KeyLookup found, byte[] key) {
         return encodings(topicId, found.tables(), key)
                 .map(all -> all.stream().filter(found::hasPassedOver).toList());
@@ -130,7 +135,7 @@ public final class TableReader implements StoredKeys {
         });
         if (all.size() >= KeyEncodings.PER_ROW_MAX) {
             return Answer.refused(
-                    Rejection.INVALID_RECORD,
+                    ErrorCode.INVALID_RECORD,
                     ("the latest key schema merges at least %d stored keys into this row, but the limit"
                                     + " is %d: register a version that has the fields that distinguish them")
                             .formatted(all.size(), KeyEncodings.PER_ROW_MAX - 1));
@@ -163,7 +168,7 @@ public final class TableReader implements StoredKeys {
                     if (!found.isExpected()) {
                         tables.discard(place.partition().topic());
                         return Answer.refused(
-                                Rejection.LEADER_NOT_AVAILABLE,
+                                ErrorCode.LEADER_NOT_AVAILABLE,
                                 "the key's record was compacted during the lookup: retry");
                     }
                     return Answer.of(
@@ -171,7 +176,7 @@ public final class TableReader implements StoredKeys {
                 });
     }
 
-    /** The attempts of one lookup, one after the other. */
+    /** One lookup and its sequential attempts. */
     private final class Lookup {
 
         private final String topic;
@@ -191,7 +196,7 @@ public final class TableReader implements StoredKeys {
             if (++attempts > ATTEMPTS_MAX) {
                 return CompletableFuture.completedFuture(
                         Answer.refused(
-                                Rejection.LEADER_NOT_AVAILABLE,
+                                ErrorCode.LEADER_NOT_AVAILABLE,
                                 "the record is changing faster than it can be read: retry"));
             }
             UUID topicId = tables.topicId(topic);
@@ -221,8 +226,8 @@ public final class TableReader implements StoredKeys {
                 return CompletableFuture.completedFuture(
                         Answer.of(key.choose(new KeyLookup(records, parts))));
             }
-            // Compaction has removed a record that has a successor by now, or the log has lost
-            // what the table knows.
+            // Compaction has removed a record that has since been replaced, or the log has lost
+            // records that the table has.
             if (attempts > 1) {
                 tables.discard(topic);
             }
@@ -253,13 +258,13 @@ public final class TableReader implements StoredKeys {
     }
 
     /**
-     * What is at a place.
-     *
-     * @param isExpected false when there is another record, or none though there should be one
+     * The record at a location.
+     * @param isExpected false if there is a different record, or if the record is unexpectedly
+     * missing
      */
     private record Found(@Nullable TableRecord record, boolean isExpected) {}
 
-    /** One after the other: a key rarely has more than one place. */
+    /** Reads sequentially, because a key rarely has more than one location. */
     private CompletableFuture<Answer<List<Found>>> readAll(List<Place> places) {
         CompletableFuture<Answer<List<Found>>> all =
                 CompletableFuture.completedFuture(Answer.of(List.of()));
@@ -315,7 +320,7 @@ public final class TableReader implements StoredKeys {
             });
             return Answer.of(new Found(found[0], found[0] != null));
         } catch (CorruptBatchException e) {
-            return Answer.refused(Rejection.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
+            return Answer.refused(ErrorCode.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));
         }
     }
 

@@ -8,12 +8,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that is the latest of its key in its partition.
- *
- * @param key as it is stored
+ * The latest record of a key in one partition.
+ * @param key the stored key
  * @param keyHeader the header with the key's schema id, or null
  * @param candidate the form of the key with which the record was found
- * @param chunk has the record as its first one
+ * @param chunk starts with the record
  */
 public record TableRecord(
         UUID topicId,

@@ -26,7 +26,7 @@ final class TableView {
     private final List<Part> parts = new ArrayList<>();
 
     /**
-     * @param partitionCount of the topic
+     * @param partitionCount the topic's partition count
      */
     TableView(int partitionCount, KeyVersions keys, Runnable onUse) {
         this.keys = keys;
@@ -134,7 +134,10 @@ final class TableView {
                     .orElse(null);
         }
 
-        /** Whether another partition has a newer tombstone, or if wanted a newer record. */
+        /**
+         * Whether another partition has a newer tombstone or, with {@code byRecordsToo}, a newer
+         * record.
+         */
         private boolean isSuperseded(
                 ByteBuffer key, KeyHash hash, Entry own, boolean byRecordsToo) {
             for (Part part : parts) {
@@ -164,7 +167,10 @@ final class TableView {
                     : of.partition.partition() > partition.partition();
         }
 
-        /** A deleted key is created again there, and must be visible whatever its timestamp. */
+        /**
+         * A deleted key is recreated in its default partition, and must be visible regardless of
+         * its timestamp.
+         */
         private boolean isDefaultPartition(ByteBuffer key) {
             // With several schema versions, each of the key's encodings has its own partition.
             if (keys.areSeveral()) {

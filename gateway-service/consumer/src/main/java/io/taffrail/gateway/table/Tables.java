@@ -11,7 +11,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.gateway.stream.TableSource;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
@@ -26,15 +26,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of this gateway, and the memory that they share. A table is made when its topic is
- * first requested. Any thread.
+ * The tables of this gateway, and the memory that they share. A table is created when its topic is
+ * first requested. Thread-safe.
  */
 public final class Tables implements TableSource, AutoCloseable {
 
     private static final long WAIT_MS = 10_000;
     private static final long RETRY_MS = 100;
 
-    /** After so many seconds without use a table makes room for another one. */
+    /** After this many idle seconds, a table may be evicted to make room for another. */
     private static final int SPARE_TICKS = 10;
 
     private final ClusterMetadata metadata;
@@ -48,12 +48,12 @@ public final class Tables implements TableSource, AutoCloseable {
     private final TopicTable.Room room = new SharedRoom();
     private final Map<Name, TopicTable> tables = new HashMap<>();
 
-    /** A topic has a table for each isolation that is asked for. */
+    /** A topic has one table for each requested isolation level. */
     private record Name(String topic, Isolation isolation) {}
 
     /**
-     * @param isCompacted whether the topic of that name keeps the latest record of each key
-     * @param space for the indexes of all tables together
+     * @param isCompacted whether the topic with that name is compacted
+     * @param space shared by the indexes of all tables
      */
     public Tables(
             ClusterMetadata metadata,
@@ -94,10 +94,10 @@ public final class Tables implements TableSource, AutoCloseable {
     }
 
     /**
-     * The tables with everything that was written before the call.
-     *
-     * @param partitions of one topic
-     * @param atLeast offsets that the tables must reach, beyond the ends that the leaders name
+     * The tables, including everything that was written before the call.
+     * @param partitions partitions of one topic
+     * @param atLeast offsets that the tables must reach, even beyond the end offsets that the
+     * leaders report
      */
     CompletableFuture<Answer<Map<TopicPartition, TablePart>>> now(
             List<TopicPartition> partitions,
@@ -127,16 +127,19 @@ public final class Tables implements TableSource, AutoCloseable {
         return clock.nanoTime() + 1_000_000L * WAIT_MS;
     }
 
-    /** Whether another table may have no such end: brokers hear of a new topic a moment later. */
+    /**
+     * Whether a new table might not fail in the same way: brokers learn of a new topic slightly
+     * later.
+     */
     private static boolean isNotKnownYet(Answer<?> answer) {
         return answer.fold(
                 _ -> false,
                 why ->
                         why.reason().isUnknownTopic()
-                                || why.reason() == Rejection.LEADER_NOT_AVAILABLE);
+                                || why.reason() == ErrorCode.LEADER_NOT_AVAILABLE);
     }
 
-    /** Starts to read the table, if the topic is one, and does not wait for it. */
+    /** Starts loading the table, if the topic is compacted, and does not wait for it. */
     CompletableFuture<Boolean> isUnavailable(String topic, Isolation isolation) {
         return tableOf(new Name(topic, isolation))
                 .fold(
@@ -156,7 +159,7 @@ public final class Tables implements TableSource, AutoCloseable {
 
     private static Rejected notCompacted(String topic) {
         return new Rejected(
-                Rejection.INVALID_RECORD,
+                ErrorCode.INVALID_RECORD,
                 "topic "
                         + topic
                         + " is not compacted, so it cannot be read as a table: set cleanup.policy=compact on it");
@@ -202,7 +205,7 @@ public final class Tables implements TableSource, AutoCloseable {
                 scheduler);
     }
 
-    /** As many as there are at the time of the call. */
+    /** The topic's partitions at the time of the call. */
     private List<TopicPartition> partitions(String topic) {
         TopicImage image = metadata.image().topic(topic);
         return image == null
@@ -213,10 +216,10 @@ public final class Tables implements TableSource, AutoCloseable {
     }
 
     private static void end(TopicTable table) {
-        table.fail(new Rejected(Rejection.LEADER_NOT_AVAILABLE, "the table was closed: retry"));
+        table.fail(new Rejected(ErrorCode.LEADER_NOT_AVAILABLE, "the table was closed: retry"));
     }
 
-    /** Forgets a table that does not fit the log, which may have lost records. */
+    /** Discards a table that no longer matches the log, which may have lost records. */
     void discard(String topic) {
         for (Isolation isolation : Isolation.values()) {
             TopicTable known;
@@ -229,7 +232,7 @@ public final class Tables implements TableSource, AutoCloseable {
         }
     }
 
-    /** Closes what is not used; called once a second. */
+    /** Closes idle tables. Called once a second. */
     public void tick() {
         List<TopicTable> idle = new ArrayList<>();
         synchronized (tables) {
@@ -245,7 +248,7 @@ public final class Tables implements TableSource, AutoCloseable {
         idle.forEach(Tables::end);
     }
 
-    /** The memory that all tables take now. */
+    /** The memory that all tables currently use. */
     public long takenBytes() {
         return memory.takenBytes();
     }
@@ -260,7 +263,7 @@ public final class Tables implements TableSource, AutoCloseable {
         all.forEach(Tables::end);
     }
 
-    /** The memory of all tables, of which those that are idle make room for others. */
+    /** The memory of all tables. Idle tables are evicted to make room for others. */
     private final class SharedRoom implements TopicTable.Room {
 
         @Override

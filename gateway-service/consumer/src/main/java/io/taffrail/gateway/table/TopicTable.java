@@ -8,7 +8,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
@@ -34,7 +34,7 @@ final class TopicTable {
     private static final int IDLE_TICKS_MAX = 300;
     private static final int SWEEP_TICKS = 60;
 
-    /** So many offsets are read in a fraction of a second. */
+    /** This many offsets can be read in a fraction of a second. */
     private static final long SHORT_BACKLOG = 100_000;
 
     private static final int ENDS_ATTEMPTS_MAX = 8;
@@ -67,7 +67,7 @@ final class TopicTable {
     interface Room {
 
         /**
-         * @return false when there is not enough, nor in tables that are idle
+         * @return false if there is not enough memory, even after evicting idle tables
          */
         boolean take(TopicTable taker, long bytes);
 
@@ -75,12 +75,12 @@ final class TopicTable {
 
         IndexSpace space();
 
-        /** The bound and what raises it, in words. */
+        /** Describes the limit and how to raise it, for error messages. */
         String bound();
     }
 
     /**
-     * @param all the partitions that the topic has at the time of the call
+     * @param all supplies the topic's current partitions
      */
     TopicTable(
             TopicImage topic,
@@ -155,7 +155,7 @@ final class TopicTable {
     private Rejected tooManyKeys() {
         long keys = partitions.values().stream().mapToLong(PartitionTable::size).sum();
         return new Rejected(
-                Rejection.INVALID_RECORD,
+                ErrorCode.INVALID_RECORD,
                 "topic "
                         + topic
                         + " has more than "
@@ -177,7 +177,7 @@ final class TopicTable {
         }
     }
 
-    /** Ends the table for that reason; the first one counts. Any thread. */
+    /** Ends the table with that error. Only the first error is kept. Any thread. */
     void fail(Rejected why) {
         synchronized (this) {
             if (isClosed) {
@@ -197,15 +197,14 @@ final class TopicTable {
         return failure != null;
     }
 
-    /** Whether it has ended, and may be made again. */
+    /** Whether it has ended, and may be recreated. */
     boolean isOver() {
         return failure != null && !isTooLarge;
     }
 
     /**
-     * A second has passed.
-     *
-     * @return whether the table is not needed any more
+     * Called once a second.
+     * @return whether the table is no longer needed
      */
     boolean tick() {
         idleTicks = isUsed && !isTooLarge ? 0 : idleTicks + 1;
@@ -241,10 +240,10 @@ final class TopicTable {
     }
 
     /**
-     * The tables with everything that was written before the call.
-     *
-     * @param atLeast offsets that they must reach, beyond the ends that the leaders name
-     * @param deadlineNs on the clock's stopwatch
+     * The tables, including everything that was written before the call.
+     * @param atLeast offsets that they must reach, even beyond the end offsets that the leaders
+     * report
+     * @param deadlineNs on the monotonic clock
      */
     CompletableFuture<Answer<Map<TopicPartition, TablePart>>> now(
             Collection<TopicPartition> wanted, Map<TopicPartition, Long> atLeast, long deadlineNs) {
@@ -290,7 +289,7 @@ final class TopicTable {
     private CompletableFuture<Answer<Map<TopicPartition, Long>>> ends(long deadlineNs) {
         var late =
                 new Rejected(
-                        Rejection.REQUEST_TIMED_OUT,
+                        ErrorCode.REQUEST_TIMED_OUT,
                         "the leaders of " + topic + " did not return its end offsets: retry");
         return until(deadlineNs, ends.ask(), Answer.refused(late));
     }
@@ -351,7 +350,7 @@ final class TopicTable {
 
     private Rejected notYet(Map<TopicPartition, Long> until) {
         return new Rejected(
-                Rejection.COORDINATOR_LOAD_IN_PROGRESS,
+                ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
                 "the table of topic "
                         + topic
                         + " is loading, "

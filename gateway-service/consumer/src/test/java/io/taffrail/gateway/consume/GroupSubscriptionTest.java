@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** In which order a member of a group hears of its partitions and of their records. */
+/** The order in which a group member receives its assignments and records. */
 class GroupSubscriptionTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -91,7 +91,7 @@ class GroupSubscriptionTest {
     }
 
     @Test
-    void aMemberThatWasThrownOutWhileARecordWasOnItsWayHearsOfItInTheOrderOfTheRecords() {
+    void aMemberFencedWithARecordInFlightIsNotifiedInRecordOrder() {
         join(true);
         await().until(() -> sink.heard().contains("record 0"));
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What may be committed after each sequence of events. */
+/** The committable offset after each sequence of events. */
 class MemberPartitionsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -48,7 +48,7 @@ class MemberPartitionsTest {
     }
 
     @Test
-    void whatWasSentBeforeASeekIsNotCommittedAfterIt() {
+    void recordsSentBeforeASeekAreNotCommittedAfterIt() {
         Lease lease = readingAt(50);
         Mark sent = partitions.delivered(lease, 60, 60);
         partitions.seek(lease, 15);

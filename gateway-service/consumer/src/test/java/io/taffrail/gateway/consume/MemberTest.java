@@ -64,7 +64,7 @@ class MemberTest implements Transport {
     }
 
     @Test
-    void aMemberThatLeavesAtOnceStillCommitsItsStart() {
+    void aMemberThatLeavesImmediatelyStillCommitsItsStart() {
         var left = member.drain().thenCompose(_ -> member.leave());
         loop.advance(100);
         assertThat(left).isDone();

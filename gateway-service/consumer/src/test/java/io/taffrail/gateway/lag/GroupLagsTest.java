@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionalLog;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ class GroupLagsTest {
     }
 
     @Test
-    void whoHasReadEverythingIsNotBehindHoweverOldThatIs() {
+    void aGroupThatHasReadEverythingHasNoLagHoweverOldTheRecords() {
         write(FIRST, 10);
         Lag lag = only(committed(FIRST, 10));
         assertThat(lag.records()).isZero();
@@ -77,7 +77,7 @@ class GroupLagsTest {
     }
 
     @Test
-    void whatWasDeletedUnreadIsLostAndNoLag() {
+    void recordsDeletedUnreadCountAsLostAndNotAsLag() {
         write(FIRST, 10);
         cluster.deleteRecordsBefore(FIRST, 6);
         Lag lag = only(committed(FIRST, 2));
@@ -88,7 +88,7 @@ class GroupLagsTest {
     }
 
     @Test
-    void theFirstUnreadRecordIsFoundBehindBatchesThatCompactionHasEmptied() {
+    void theFirstUnreadRecordIsFoundAfterBatchesThatCompactionHasEmptied() {
         write(FIRST, 10);
         cluster.compact(FIRST);
         assertThat(only(committed(FIRST, 4)).seconds(NOW_MS)).isEqualTo(91);
@@ -131,7 +131,7 @@ class GroupLagsTest {
     }
 
     @Test
-    void aPositionBehindTheEndIsNoNegativeLag() {
+    void aPositionBeyondTheEndIsNotANegativeLag() {
         write(FIRST, 3);
         Lag lag = only(committed(FIRST, 9));
         assertThat(lag.records()).isZero();
@@ -139,14 +139,14 @@ class GroupLagsTest {
     }
 
     @Test
-    void anEmptyLogIsNoLagForNobody() {
+    void anEmptyLogHasNoLag() {
         Lag lag = only(new GroupProgress("g", Map.of(), Set.of(FIRST)));
         assertThat(lag.records()).isZero();
         assertThat(lag.seconds(NOW_MS)).isZero();
     }
 
     @Test
-    void deletedTopicsAreLeftOut() {
+    void deletedTopicsAreOmitted() {
         write(FIRST, 1);
         var group =
                 new GroupProgress(
@@ -155,20 +155,20 @@ class GroupLagsTest {
     }
 
     @Test
-    void oneLagThatCannotBeLearnedRefusesTheGroupAndLeavesTheOthersInARound() {
+    void anUnknownLagFailsItsGroupButNotTheOthersInARound() {
         write(FIRST, 1);
         write(SECOND, 1);
         var group = new GroupProgress("g", Map.of(FIRST, 0L, SECOND, 0L), Set.of());
-        cluster.refuseNextOffset(Rejection.LEADER_NOT_AVAILABLE);
+        cluster.refuseNextOffset(ErrorCode.LEADER_NOT_AVAILABLE);
         assertThat(lags.of(group).join()).isInstanceOf(Answer.Refused.class);
 
-        cluster.refuseNextOffset(Rejection.LEADER_NOT_AVAILABLE);
+        cluster.refuseNextOffset(ErrorCode.LEADER_NOT_AVAILABLE);
         var round = lags.of(List.of(group), List.of(), FirstUnread.ALL).join();
         assertThat(round.groups().get("g")).hasSize(1);
     }
 
     @Test
-    void readsAreBoundedAndWhatWasReadIsRemembered() {
+    void readsAreLimitedAndCached() {
         write(FIRST, 10);
         write(SECOND, 10);
         var group = new GroupProgress("g", Map.of(FIRST, 4L, SECOND, 5L), Set.of());
@@ -187,7 +187,7 @@ class GroupLagsTest {
     }
 
     @Test
-    void aTopicThatIsMadeAnewIsReadAnew() {
+    void aRecreatedTopicIsReadAgain() {
         write(FIRST, 2);
         assertThat(only(committed(FIRST, 1)).firstUnreadMs()).isEqualTo(1_000);
         cluster.deleteTopic("orders").join();

@@ -18,7 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whom a round asks, of a topic with 5 partitions and a group that reads two of them. */
+/**
+ * The partitions that a round queries, for a topic with 5 partitions and a group that reads two of
+ * them.
+ */
 class LagRoundsTest {
 
     private final MemoryCluster cluster = new MemoryCluster();
@@ -31,7 +34,7 @@ class LagRoundsTest {
     }
 
     @Test
-    void onlyWhatGroupsReadIsAskedForSinceAskingOpensALog() {
+    void onlyConsumedPartitionsAreQueriedBecauseAQueryOpensALog() {
         cluster.addTopic("orders", 5);
         var committed = new TopicPartition("orders", 1);
         var assigned = new TopicPartition("orders", 3);

@@ -7,14 +7,14 @@ import io.taffrail.gateway.lag.LagWatcher.Seen;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.MemoryGroups;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Rounds for those who watch; the test moves time by ticks. */
+/** Measurement rounds for lag watchers. The test advances time in ticks. */
 class LagWatchTest {
 
     private final MemoryCluster cluster = new MemoryCluster();
@@ -36,7 +36,7 @@ class LagWatchTest {
     }
 
     @Test
-    void whoWatchesIsServedAtOnceAndThenWithEachTick() throws Exception {
+    void aWatcherIsServedImmediatelyAndThenOnEachTick() throws Exception {
         commit("g");
         try (var watcher = watch.watch("g")) {
             assertThat(watcher.take()).isInstanceOf(Seen.Groups.class);
@@ -44,7 +44,7 @@ class LagWatchTest {
         }
     }
 
-    /** A tick that comes before the round before it has quite ended is passed over. */
+    /** A tick is skipped if the previous round has not finished. */
     private Seen takeAfterTicks(LagWatcher watcher) {
         CompletableFuture<Seen> taken =
                 CompletableFuture.supplyAsync(() -> take(watcher), Thread::startVirtualThread);
@@ -72,7 +72,7 @@ class LagWatchTest {
     }
 
     @Test
-    void moreGroupsThanCanBeWatchedTogetherAreRefused() throws Exception {
+    void watchingMoreGroupsThanTheLimitIsRejected() throws Exception {
         for (int i = 0; i < LagWatch.GROUPS_MAX; i++) {
             commit("g" + i);
         }
@@ -87,7 +87,7 @@ class LagWatchTest {
     }
 
     @Test
-    void groupsWatchedByNameAreBoundedAndMakeRoomWhenTheyAreLeft() throws Exception {
+    void groupsWatchedByNameAreLimitedAndReleasedOnClose() throws Exception {
         commit("g");
         for (int i = 1; i < LagWatch.GROUPS_MAX; i++) {
             watch.watch("none" + i);
@@ -99,7 +99,7 @@ class LagWatchTest {
         }
         try (var refused = watch.watch("other")) {
             assertThat(((Seen.Nothing) refused.take()).why().reason())
-                    .isEqualTo(Rejection.THROTTLING_QUOTA_EXCEEDED);
+                    .isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
         }
         last.close();
         commit("other");

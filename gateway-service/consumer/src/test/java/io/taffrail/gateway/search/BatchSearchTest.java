@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What the search of whole batches finds, against a look at every record by plain means. */
+/** Compares the search of whole batches with a naive check of every record. */
 class BatchSearchTest {
 
     private static final int ROUNDS = 500;
@@ -28,7 +28,7 @@ class BatchSearchTest {
     private final Random random = new Random(seed);
 
     @Test
-    void findsExactlyWhatALookAtEveryRecordFinds() throws Exception {
+    void findsTheSameRecordsAsANaiveScan() throws Exception {
         int found = 0;
         for (int round = 0; round < ROUNDS; round++) {
             var records = new ArrayList<PlainRecord>();
@@ -70,7 +70,7 @@ class BatchSearchTest {
     }
 
     @Test
-    void aBatchThatUnpacksToMoreThanItMayHoldIsSearchedToo() throws Exception {
+    void aBatchThatDecompressesBeyondTheMemoryLimitIsSearched() throws Exception {
         var writer = new BatchWriter(Compression.ZSTD, 1 << 24);
         byte[] zeros = new byte[700_000];
         for (int i = 0; i < 4; i++) {
@@ -80,7 +80,7 @@ class BatchSearchTest {
     }
 
     @Test
-    void aMatchMayEndTheSearchAndTheNextOneGoesOnBehindIt() throws Exception {
+    void aMatchMayEndTheSearchAndTheNextOneContinuesAfterIt() throws Exception {
         var writer = new BatchWriter(Compression.NONE, 1 << 20);
         for (int i = 0; i < 5; i++) {
             writer.append(1, bytes("k"), bytes("v" + i), List.of(new RecordHeader("h", null)));
@@ -93,7 +93,7 @@ class BatchSearchTest {
     }
 
     @Test
-    void whatWasFoundBeforeDamageIsNotFoundAgain() throws Exception {
+    void matchesBeforeCorruptionAreNotRepeated() throws Exception {
         ByteBuffer whole = batch("value", 0);
         ByteBuffer damaged = batch("value", 1);
         damaged.put(damaged.limit() - 2, (byte) 'X');
@@ -115,7 +115,7 @@ class BatchSearchTest {
     }
 
     @Test
-    void damageIsNotPassedOver() {
+    void corruptionIsNotSkipped() {
         ByteBuffer batch = batch("value", 0);
         batch.put(batch.limit() - 2, (byte) 'X');
         assertThatThrownBy(() -> search(batch, 0, 1, List.of("nowhere")))

@@ -23,7 +23,7 @@ class KeyPartitionsTest {
 
     /** The hashes are those of librdkafka's own test of its partitioners. */
     @Test
-    void bothHashesOfClientsCount() {
+    void bothClientPartitionersAreConsidered() {
         byte[] key = "hejsan".getBytes(StandardCharsets.UTF_8);
         int ofLibrdkafka = (int) (0xd077037eL % 17);
         assertThat(KeyPartitions.ofCounts(key, List.of(17)))
@@ -32,7 +32,7 @@ class KeyPartitionsTest {
     }
 
     @Test
-    void aWholeNumberIsAlsoWhereKafkasSerializersOfNumbersPutIt() {
+    void anIntegerKeyIncludesThePartitionsOfKafkasNumberSerializers() {
         created(ID, 50);
         byte[] asInt = {0, 0, 0, 42};
         byte[] asLong = {0, 0, 0, 0, 0, 0, 0, 42};
@@ -43,7 +43,7 @@ class KeyPartitionsTest {
     }
 
     @Test
-    void whereTheKeyWentBeforePartitionsWereAddedIsReadToo() {
+    void theKeysPartitionsBeforeAnIncreaseAreIncluded() {
         created(ID, 3);
         history.add("TOPIC_CREATED", "TOPIC", "orders-eu", null, null, facts(ID, 7));
         history.add("PARTITIONS_ADDED", "TOPIC", "orders", null, count(3), count(8));
@@ -54,7 +54,7 @@ class KeyPartitionsTest {
     }
 
     @Test
-    void allPartitionsAreReadWhenThePastIsNotKnown() {
+    void allPartitionsAreReadWhenTheHistoryIsUnknown() {
         assertThat(partitions.of(orders(5), "k")).hasSize(5);
         history.add("PARTITIONS_ADDED", "TOPIC", "orders", null, count(3), count(5));
         assertThat(partitions.of(orders(5), "k")).hasSize(5);

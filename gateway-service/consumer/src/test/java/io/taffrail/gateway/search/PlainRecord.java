@@ -14,7 +14,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A record as text, and the conditions in the plainest way: with strings and a tree of JSON. */
+/** A record as text, with a naive implementation of the conditions on strings and a JSON tree. */
 record PlainRecord(long offset, String key, String json, String header) {
 
     private static final JsonMapper JSON =
@@ -58,10 +58,9 @@ record PlainRecord(long offset, String key, String json, String header) {
     }
 
     /**
-     * A batch of any codec, or now and then the marker of a transaction, which has no records for
+     * A batch with a random codec, or occasionally a transaction marker, which has no records for
      * clients.
-     *
-     * @param records gets what clients see of it
+     * @param records receives the records that clients see
      */
     static ByteBuffer batch(Random random, long offset, List<PlainRecord> records) {
         var codec = Compression.values()[random.nextInt(Compression.values().length)];
@@ -85,7 +84,7 @@ record PlainRecord(long offset, String key, String json, String header) {
         return WORDS[random.nextInt(WORDS.length)];
     }
 
-    /** The content of a JSON string, with the escapes that it needs and some more. */
+    /** The content of a JSON string, with the required escapes and some optional ones. */
     private static String written(String text, Random random) {
         return text.chars()
                 .mapToObj(c -> {

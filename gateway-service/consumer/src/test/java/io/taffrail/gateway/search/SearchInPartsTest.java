@@ -11,7 +11,7 @@ import io.taffrail.gateway.memory.MemoryBudget;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.RecordFilter;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Searches that end early, and go on where they said. */
+/** Searches that end early and resume at their returned position. */
 class SearchInPartsTest {
 
     private static final int ROUNDS = 150;
@@ -34,14 +34,14 @@ class SearchInPartsTest {
     private final MemoryBudget memory = new MemoryBudget(64 << 20, 1024, 100, 0);
     private final Searches searches = new Searches(new MoodyReader(), KnownSchemas.NONE, memory);
 
-    /** Fetches of any size, and some that are refused. */
+    /** Returns fetches of random size, and rejects some. */
     private final class MoodyReader implements PartitionReader {
 
         @Override
         public CompletableFuture<Answer<Fetched>> fetch(
                 TopicPartition partition, long offset, int maxBytes, int maxWaitMs) {
             if (random.nextInt(50) == 0) {
-                cluster.refuseNextFetches(Rejection.NOT_LEADER_OR_FOLLOWER);
+                cluster.refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             }
             return cluster.fetch(partition, offset, 1 + random.nextInt(2_000), maxWaitMs);
         }
@@ -52,7 +52,7 @@ class SearchInPartsTest {
         }
     }
 
-    /** Has room for a few records at a time. */
+    /** Accepts only a few records at a time. */
     private final class Found implements Findings {
         final Map<TopicPartition, List<Long>> offsets = new HashMap<>();
         private List<Long> ofPartition = List.of();
@@ -171,7 +171,7 @@ class SearchInPartsTest {
             while (why == null) {
                 why = search.step(new Found());
             }
-            assertThat(why.reason()).isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+            assertThat(why.reason()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
             assertThat(search.progress().next().nextOffsets()).containsEntry(partition, 0L);
         }
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Readers of a log in which records, whole batches and the last offsets are gone. */
+/** Reads a log in which compaction has removed records, whole batches and the last offsets. */
 class CompactedLogTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -52,7 +52,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void aChunkHasTheRecordsThatAreLeftAndGoesOnBehindTheEmptyOffsets() throws Exception {
+    void aChunkHasTheRemainingRecordsAndContinuesAfterEmptyOffsets() throws Exception {
         assertThat(offsets(fetch(0))).isEqualTo(LEFT);
         assertThat(fetch(0).nextOffset()).isEqualTo(9);
         assertThat(offsets(fetch(7))).containsExactly(7L, 8L);
@@ -70,7 +70,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void pagesHaveAsManyRecordsAsWereAskedForAndEndBehindTheLastOffset() {
+    void pagesHaveTheRequestedRecordCountAndEndAfterTheLastOffset() {
         Map<TopicPartition, Long> next = Map.of(ORDERS, 0L);
         List<Long> read = new ArrayList<>();
         for (int page = 0; page < 3; page++) {
@@ -90,7 +90,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void aSubscriberFromTheStartGetsThemAndIsCaughtUp() throws Exception {
+    void aSubscriberFromTheStartGetsTheRemainingRecordsAndCatchesUp() throws Exception {
         var fetches = new SharedFetches(cluster, new FeedLimits(1_000, 1_000, 100_000));
         var options =
                 new SubscribeOptions(

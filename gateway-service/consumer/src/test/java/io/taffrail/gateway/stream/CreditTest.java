@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class CreditTest {
 
     @Test
-    void withoutABoundEverythingMayBeSent() {
+    void withoutALimitEverythingMayBeSent() {
         Credit credit = Credit.unlimited();
         credit.spend(1_000_000, 1L << 40);
         assertThat(credit.isExhausted()).isFalse();
@@ -15,7 +15,7 @@ class CreditTest {
     }
 
     @Test
-    void recordsRunOutAndAreToppedUp() {
+    void recordCreditRunsOutAndIsReplenished() {
         var credit = new Credit(10, Credit.UNLIMITED);
         assertThat(credit.recordsAllowed(500)).isEqualTo(10);
         credit.spend(10, 100);
@@ -26,7 +26,7 @@ class CreditTest {
     }
 
     @Test
-    void bytesRunOutToo() {
+    void byteCreditRunsOut() {
         var credit = new Credit(Credit.UNLIMITED, 100);
         credit.spend(1, 100);
         assertThat(credit.isExhausted()).isTrue();

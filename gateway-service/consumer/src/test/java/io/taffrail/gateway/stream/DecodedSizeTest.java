@@ -100,7 +100,7 @@ class DecodedSizeTest {
     }
 
     @Test
-    void onlyTheNewestEncodingsAreCachedAndOnlyWhileNewOnesCome() throws Exception {
+    void onlyTheNewestEncodingsAreCachedAndOnlyWhileRecordsArrive() throws Exception {
         var memory = new EncodingMemory(new FeedLimits(MB, 1_000, MB, 6 * MB));
         write(Compression.LZ4, 2_000, "g".repeat(10_000));
         for (FetchedChunk chunk :

@@ -13,7 +13,7 @@ class FeedLimitsTest {
     private final FeedLimits limits = new FeedLimits(FETCH_BYTES, 5_000, 4L << 20, MEMORY_BYTES);
 
     @Test
-    void aFewPartitionsFetchAsMuchAsTheyMay() {
+    void aFewPartitionsFetchTheMaximum() {
         assertThat(limits.fetchBytesOf(1)).isEqualTo(FETCH_BYTES);
         assertThat(limits.fetchBytesOf(4)).isEqualTo(FETCH_BYTES);
     }
@@ -25,12 +25,12 @@ class FeedLimitsTest {
     }
 
     @Test
-    void aFetchNeverBecomesTooSmallToBeWorthIt() {
+    void aFetchHasAMinimumSize() {
         assertThat(limits.fetchBytesOf(1_000_000)).isEqualTo(16 * 1024);
     }
 
     @Test
-    void oneSubscriberWhoIsBehindCanAlwaysRead() {
+    void aLaggingSubscriberCanAlwaysRead() {
         assertThat(new FeedLimits(FETCH_BYTES, 5_000, FETCH_BYTES, 1).catchUpReads()).isEqualTo(1);
         assertThat(limits.catchUpReads()).isEqualTo(4);
     }

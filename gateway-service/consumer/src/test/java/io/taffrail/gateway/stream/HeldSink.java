@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 
-/** Writes down what it is given, and keeps each record until the test lets it go. Any thread. */
+/** Records its calls, and blocks at each record until the test releases it. Thread-safe. */
 public final class HeldSink implements RecordSink {
 
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private final Semaphore taken = new Semaphore(0);
     private boolean isHolding;
 
-    /** What was given so far. */
+    /** The calls so far. */
     public List<String> heard() {
         return heard;
     }
 
-    /** So many more records are taken. */
+    /** Accepts this many more records. */
     public void take(int records) {
         taken.release(records);
     }

@@ -9,7 +9,7 @@ import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionalLog;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ class PositionsTest {
         "resume:orders:0=5,5",
         "resume:other:0=5,2"
     })
-    void eachWayToSayItMeansAnOffset(String from, long offset) {
+    void everyPositionSyntaxResolvesToAnOffset(String from, long offset) {
         cluster.addTopic("orders", 1);
         for (int i = 0; i < 6; i++) {
             var writer = new BatchWriter(Compression.NONE, 1000);
@@ -54,10 +54,13 @@ class PositionsTest {
         assertThat(answer).isEqualTo(Answer.of(Map.of(ORDERS, offset)));
     }
 
-    /** There are the records 0, 4 and 8. Those at 2 and 6 are aborted, and markers are between. */
+    /**
+     * The records are at offsets 0, 4 and 8. Those at 2 and 6 are aborted, and the rest are
+     * markers.
+     */
     @ParameterizedTest
     @CsvSource({"-1,8", "-2,4", "-3,0", "-99,0"})
-    void theLastRecordsAreCountedWhereOffsetsHaveNone(String from, long offset) {
+    void theLastRecordsAreCountedAcrossOffsetsWithoutRecords(String from, long offset) {
         cluster.addTopic("orders", 1);
         transaction(1, true);
         transaction(2, false);
@@ -76,13 +79,13 @@ class PositionsTest {
 
     @ParameterizedTest
     @CsvSource({"earliest", "latest", "-3"})
-    void aPartitionThatIsNotThereIsRefused(String from) {
+    void anUnknownPartitionIsRejected(String from) {
         var answer = new Positions(cluster).resolve(StartPosition.parse(from, 0), List.of(ORDERS));
         assertThat(answer).isInstanceOf(Answer.Refused.class);
     }
 
     @Test
-    void aLeaderThatMovesIsAskedAgainAndTheOthersAreNot() {
+    void onlyThePartitionWhoseLeaderMovesIsRetried() {
         var other = new TopicPartition("orders", 1);
         var reader = new Moving(ORDERS, 2);
 
@@ -93,7 +96,7 @@ class PositionsTest {
         assertThat(reader.asked).containsExactly(ORDERS, other, ORDERS, ORDERS);
     }
 
-    /** Refuses so many questions about one partition, as while its leader moves. */
+    /** Rejects a number of requests for one partition, as during a leader change. */
     private static final class Moving implements PartitionReader {
         private final List<TopicPartition> asked = new ArrayList<>();
         private final TopicPartition moving;
@@ -115,7 +118,7 @@ class PositionsTest {
             asked.add(partition);
             return CompletableFuture.completedFuture(
                     partition.equals(moving) && refusals-- > 0
-                            ? Answer.refused(Rejection.FENCED_LEADER_EPOCH, "moved")
+                            ? Answer.refused(ErrorCode.FENCED_LEADER_EPOCH, "moved")
                             : Answer.of(7L));
         }
     }

@@ -71,7 +71,7 @@ class RecordFilterTest {
         "header,false",
         "order-2,false"
     })
-    void aConditionHoldsOrNot(String condition, boolean holds) throws Exception {
+    void conditionsMatchTheExpectedRecords(String condition, boolean holds) throws Exception {
         var filter = RecordFilter.parse(List.of(condition));
         assertThat(record().matching(filter).get(0)).isEqualTo(holds);
     }
@@ -89,14 +89,14 @@ class RecordFilterTest {
                 "/a=1 && /b=2",
                 ".a==1"
             })
-    void whatIsNoConditionIsNamed(String text) {
+    void anInvalidConditionIsNamedInTheError(String text) {
         assertThatThrownBy(() -> RecordFilter.parse(List.of(text)))
                 .hasMessageContaining("invalid filter '" + text + "'")
                 .hasMessageContaining("conditions include key=");
     }
 
     @Test
-    void aWholeNumberMatchesKeysOfKafkasSerializersOfNumbers() throws Exception {
+    void anIntegerMatchesKeysOfKafkasNumberSerializers() throws Exception {
         byte[] asInt = {0, 0, 0, 42};
         byte[] asLong = {0, 0, 0, 0, 0, 0, 0, 42};
         for (byte[] key : List.of(bytes("42"), asInt, asLong)) {

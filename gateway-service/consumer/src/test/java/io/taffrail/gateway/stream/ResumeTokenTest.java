@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResumeTokenTest {
 
     @Test
-    void aTokenCanBeReadByAPersonAndIsSorted() {
+    void aTokenIsHumanReadableAndSorted() {
         var token =
                 new ResumeToken(
                         Map.of(
@@ -26,7 +26,7 @@ class ResumeTokenTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "a", "a:", ":0=1", "a:0", "a:=1", "a:-1=1", "a:0=-1", "a:0=1;", "a:0=x"})
-    void whatIsNoTokenIsNamed(String text) {
+    void anInvalidTokenIsNamedInTheError(String text) {
         assertThatThrownBy(() -> ResumeToken.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "' is not a resume token");

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A subscriber that reads several partitions from their start and takes little at a time. */
+/** A subscriber that reads several partitions from their start, a few records at a time. */
 class SlowStartTest {
 
     private static final int PARTITIONS = 3;
@@ -28,7 +28,7 @@ class SlowStartTest {
     private final MemoryCluster cluster = new MemoryCluster();
     private final AtomicInteger fetches = new AtomicInteger();
 
-    /** Counts the fetches of what was there before. */
+    /** Counts the fetches of the backlog. */
     private final PartitionReader counting =
             new PartitionReader() {
                 @Override
@@ -46,7 +46,7 @@ class SlowStartTest {
             };
 
     @Test
-    void whatWasFetchedForItIsSentBeforeAnotherPartitionIsFetched() {
+    void fetchedRecordsAreSentBeforeAnotherPartitionIsFetched() {
         cluster.addTopic("orders", PARTITIONS);
         Map<TopicPartition, Long> positions = new LinkedHashMap<>();
         for (int i = 0; i < PARTITIONS; i++) {
@@ -86,7 +86,7 @@ class SlowStartTest {
         cluster.close();
 
         assertThat(sink.heard()).hasSize(PARTITIONS * RECORDS + 1);
-        // The memory of a chunk may be needed elsewhere, so that it is fetched again.
+        // A chunk may be evicted to free memory, and is then fetched again.
         assertThat(fetches.get()).isLessThan(PARTITIONS * RECORDS / 2);
     }
 }

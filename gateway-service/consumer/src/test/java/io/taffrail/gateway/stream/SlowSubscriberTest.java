@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of a subscriber that was at the end and then did not take its records. */
+/** A subscriber that was caught up and then stops accepting records. */
 class SlowSubscriberTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -36,7 +36,7 @@ class SlowSubscriberTest {
 
     @ParameterizedTest
     @CsvSource({"BLOCK,record 19", "SKIP,skipped 19", "CLOSE,too slow"})
-    void itReadsOnOrSkipsOrEndsAsItAsked(OnSlow onSlow, String lastHeard) throws Exception {
+    void itCatchesUpSkipsOrEndsAsRequested(OnSlow onSlow, String lastHeard) throws Exception {
         cluster.addTopic("orders", 1);
         var options =
                 new SubscribeOptions(
@@ -58,7 +58,7 @@ class SlowSubscriberTest {
         await().until(() -> sink.heard().contains("caught up"));
         write(1);
         await().until(() -> sink.heard().contains("record 0"));
-        // While the first record is being taken, the ring moves on without this subscriber.
+        // While the first record is blocked, the ring advances without this subscriber.
         var other = new Wakeup();
         var cursor = new Subscription.Cursor(ORDERS, 0);
         SharedFetch fetch = fetches.join(cursor, Isolation.COMMITTED, other);

@@ -15,7 +15,7 @@ class StartPositionTest {
     private static final long NOW_MS = 1_800_000_000_000L;
 
     @Test
-    void wordsNumbersAndTimesAreUnderstood() {
+    void keywordsOffsetsAndTimesAreParsed() {
         assertThat(parse("earliest")).isEqualTo(new StartPosition.Earliest());
         assertThat(parse("latest")).isEqualTo(new StartPosition.Latest());
         assertThat(parse("-100")).isEqualTo(new StartPosition.Last(100));
@@ -30,7 +30,7 @@ class StartPositionTest {
     }
 
     @Test
-    void aResumeTokenGoesOnWhereItWasMade() {
+    void aResumeTokenContinuesAtItsPosition() {
         assertThat(parse("resume:orders:0=42,3=7"))
                 .isEqualTo(
                         new StartPosition.At(
@@ -44,7 +44,7 @@ class StartPositionTest {
     }
 
     @Test
-    void aTokenWithATopicIdIsOfThatTopicOnly() {
+    void aTokenWithATopicIdAppliesOnlyToThatTopic() {
         ResumeToken token = ResumeToken.parse("a@0000002a:1=5;b:0=2");
 
         assertThat(token).hasToString("a@0000002a:1=5;b:0=2");
@@ -66,7 +66,7 @@ class StartPositionTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"sometime", "-", "10x", "resume:", "resume:orders", "resume:orders:a=1"})
-    void whatIsNoPositionIsNamed(String text) {
+    void anInvalidPositionIsNamedInTheError(String text) {
         assertThatThrownBy(() -> parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 

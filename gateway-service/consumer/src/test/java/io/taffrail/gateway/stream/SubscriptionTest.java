@@ -15,7 +15,7 @@ class SubscriptionTest {
             new EncodedRecords(new byte[50], 10, new int[] {10, 30, 30, 50}, 4);
 
     @Test
-    void creditInRecordsAndTheLimitBoundWhatMayBeSent() {
+    void recordCreditAndTheLimitRestrictDelivery() {
         assertThat(subscription(new Credit(3, Credit.UNLIMITED), -1).allowed(LINES, 0, 4))
                 .isEqualTo(3);
         assertThat(subscription(Credit.unlimited(), 2).allowed(LINES, 0, 4)).isEqualTo(2);
@@ -36,7 +36,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void aPauseHoldsAndAResumeLetsGo() {
+    void pauseStopsDeliveryAndResumeContinuesIt() {
         var subscription = subscription(Credit.unlimited(), -1);
         subscription.pause();
         assertThat(subscription.maySend()).isFalse();
@@ -62,7 +62,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void linesCanBeCutAnywhereAndBatchesOnlyAtTheirEnds() {
+    void linesCanBeSplitAnywhereAndBatchesOnlyAtTheirEnds() {
         assertThat(LINES.wholeUpTo(0, 3)).isEqualTo(3);
         assertThat(BATCHES.wholeUpTo(0, 1)).isEqualTo(2);
         assertThat(BATCHES.wholeUpTo(0, 3)).isEqualTo(2);

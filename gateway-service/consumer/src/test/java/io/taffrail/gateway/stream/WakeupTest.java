@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a subscription works, and when it rests. */
+/** When a subscription runs, and when it is idle. */
 class WakeupTest {
 
     private final Wakeup wakeup = new Wakeup();
@@ -17,7 +17,7 @@ class WakeupTest {
     }
 
     @Test
-    void aSignalBeginsWorkOnceHoweverOftenItComes() {
+    void repeatedSignalsStartWorkOnce() {
         assertThat(wakeup.rest()).isTrue();
         wakeup.signal();
         wakeup.signal();
@@ -25,7 +25,7 @@ class WakeupTest {
     }
 
     @Test
-    void aSignalDuringWorkMeansAnotherStretchOfIt() {
+    void aSignalDuringWorkCausesAnotherRun() {
         wakeup.signal();
         assertThat(wakeup.rest()).isFalse();
         assertThat(wakeup.rest()).isTrue();

@@ -13,7 +13,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.TablePart;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Scheduler;
 import io.taffrail.protocol.records.BatchWriter;
@@ -56,7 +56,7 @@ class TablesTest {
     }
 
     @Test
-    void aTableHasWhatWasWrittenBeforeItWasAskedFor() {
+    void aTableIncludesEverythingWrittenBeforeTheRequest() {
         cluster.addTopic("prices", 2);
         for (int i = 0; i < 50; i++) {
             write(FIRST, "k" + i % 7, "v");
@@ -90,15 +90,15 @@ class TablesTest {
         write(FIRST, "deleted", "1");
         write(FIRST, "kept", "1");
         cluster.deleteRecordsBefore(FIRST, 1);
-        cluster.refuseNextFetches(Rejection.NOT_LEADER_OR_FOLLOWER, Rejection.NETWORK_EXCEPTION);
-        cluster.refuseNextOffset(Rejection.OFFSET_NOT_AVAILABLE);
+        cluster.refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
+        cluster.refuseNextOffset(ErrorCode.OFFSET_NOT_AVAILABLE);
 
         assertThat(latest(FIRST, "kept")).isEqualTo(1);
         assertThat(latest(FIRST, "deleted")).isEqualTo(TablePart.NONE);
     }
 
     @Test
-    void aTopicThatIsMadeAnewHasANewTable() {
+    void aRecreatedTopicHasANewTable() {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
         assertThat(latest(FIRST, "a")).isZero();
@@ -108,7 +108,7 @@ class TablesTest {
     }
 
     @Test
-    void aTopicWithTooManyKeysIsRefusedWithTheirNumberAndTheBound() {
+    void aTopicWithTooManyKeysIsRejectedWithTheCountAndTheLimit() {
         tables = tables(2_000, Scheduler.SYSTEM);
         cluster.addTopic("prices", 1);
         for (int i = 0; i < 100; i++) {
@@ -121,7 +121,7 @@ class TablesTest {
     }
 
     @Test
-    void aTableThatIsNotReadInTimeSaysHowFarItIs() {
+    void aTableThatDoesNotLoadInTimeReportsItsProgress() {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
         cluster.holdFetches();
@@ -144,7 +144,7 @@ class TablesTest {
     }
 
     @Test
-    void aTopicThatIsNotCompactedIsRefusedWithTheSetting() {
+    void aTopicThatIsNotCompactedIsRejectedWithTheSetting() {
         cluster.addTopic("events", 1);
         assertThat(refusal("events")).contains("cleanup.policy=compact");
     }
@@ -236,7 +236,7 @@ class TablesTest {
     }
 
     @Test
-    void whatIsNotUsedGoes() {
+    void unusedTablesAreEvicted() {
         cluster.addTopic("prices", 1);
         write(FIRST, "a", "1");
         assertThat(latest(FIRST, "a")).isZero();

@@ -5,9 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request on its way.
- *
- * @param <Q> the kind of request
+ * A request in progress.
+ * @param <Q> the request type
  */
 public final class Call<Q extends ShardRequest<?>> {
 
@@ -21,16 +20,19 @@ public final class Call<Q extends ShardRequest<?>> {
         this.sentAfterNs = sentAfterNs;
     }
 
-    /** A call whose answer completes that future; it may be taken whenever it was sent. */
+    /**
+     * A call whose result completes that future. It may be processed regardless of when it was
+     * sent.
+     */
     public static <R, Q extends ShardRequest<R>> Call<Q> of(
             Q request, CompletableFuture<Answer<R>> answer) {
         return new Call<>(request, new Reply<>(answer), null);
     }
 
     /**
-     * A call that must not be taken after what was sent later (see {@link OwnershipPeriod}).
-     *
-     * @param sentAfterNs a moment of the monotonic clock before which it was not sent
+     * A call that must not be processed after a request that was sent later (see {@link
+     * OwnershipPeriod}).
+     * @param sentAfterNs the earliest time at which it can have been sent, on the monotonic clock
      */
     public static <R, Q extends ShardRequest<R>> Call<Q> inOrder(
             Q request, CompletableFuture<Answer<R>> answer, long sentAfterNs) {
@@ -42,9 +44,8 @@ public final class Call<Q extends ShardRequest<?>> {
     }
 
     /**
-     * Where to answer.
-     *
-     * @param asked the request of this call, whose type tells that of the answer
+     * The reply handle of this call.
+     * @param asked the request of this call, whose type determines the response type
      */
     @SuppressWarnings("unchecked") // of() ties the type of the reply to that of the request
     public <R> Reply<R> replyTo(ShardRequest<R> asked) {
@@ -55,8 +56,7 @@ public final class Call<Q extends ShardRequest<?>> {
     }
 
     /**
-     * The same call, as one of a kind that its request is of.
-     *
+     * The same call, narrowed to the type of its request.
      * @param asked the request of this call
      */
     public <P extends ShardRequest<?>> Call<P> narrowedTo(P asked) {
@@ -66,7 +66,7 @@ public final class Call<Q extends ShardRequest<?>> {
         return new Call<>(asked, reply, sentAfterNs);
     }
 
-    /** When it can have been sent at the earliest; null when that does not matter. */
+    /** The earliest time at which it can have been sent; null if order does not matter. */
     @Nullable Long sentAfterNs() {
         return sentAfterNs;
     }

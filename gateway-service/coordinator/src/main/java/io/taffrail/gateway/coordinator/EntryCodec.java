@@ -3,17 +3,17 @@ package io.taffrail.gateway.coordinator;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Turns entries into the keys and values of records, and back. */
+/** Converts entries to the keys and values of records, and back. */
 public interface EntryCodec<E> {
 
     ByteBuffer key(E entry);
 
-    /** Null for an entry that forgets its key. */
+    /** Null for a tombstone. */
     @Nullable ByteBuffer value(E entry);
 
     /**
      * @param value null in a tombstone
-     * @return null for a record of a kind that this build does not know; it is left alone
+     * @return null for a record type that this version does not know; such a record is ignored
      */
     @Nullable E read(ByteBuffer key, @Nullable ByteBuffer value);
 }

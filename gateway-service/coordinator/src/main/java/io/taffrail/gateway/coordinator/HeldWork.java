@@ -4,27 +4,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** What waits while a shard is loaded, in the order in which it came. Owned by the shard's loop. */
+/**
+ * The work that waits while a coordinator partition loads, in arrival order. Owned by the
+ * partition's loop.
+ */
 final class HeldWork {
 
     private final BooleanSupplier isActive;
     private final List<Runnable> held = new ArrayList<>();
 
     /**
-     * @param isActive whether the shard can do what waits for it
+     * @param isActive whether the partition can run the waiting work
      */
     HeldWork(BooleanSupplier isActive) {
         this.isActive = isActive;
     }
 
     /**
-     * @param otherwise is done in the place of the action when the shard is not active by then
+     * @param otherwise runs instead of the action if the partition is not active on release
      */
     void add(Runnable action, Runnable otherwise) {
         held.add(() -> (isActive.getAsBoolean() ? action : otherwise).run());
     }
 
-    /** Nothing waits any longer. */
+    /** Runs all waiting work. */
     void release() {
         List<Runnable> waiting = List.copyOf(held);
         held.clear();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The requests that a shard's machine has taken and not answered. Each is answered once. Owned by
- * the shard's loop.
+ * The requests that a state machine has accepted and not yet responded to. Each gets exactly one
+ * response. Owned by the partition's loop.
  */
 final class OpenReplies {
 
-    // In the order in which they came, so that a simulation is the same each time.
+    // In arrival order, so that simulations are deterministic.
     private final Set<Reply<?>> replies = new LinkedHashSet<>();
 
     int size() {
@@ -23,7 +23,7 @@ final class OpenReplies {
         replies.add(reply);
     }
 
-    /** Does nothing for a request that was answered before, as a refusal may have done. */
+    /** Does nothing if the request already has a response, such as a rejection. */
     <R> void complete(Reply<R> reply, Answer<R> answer) {
         if (replies.remove(reply)) {
             reply.complete(answer);

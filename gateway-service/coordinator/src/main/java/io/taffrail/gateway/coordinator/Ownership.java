@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a shard's partition leader says about this gateway's leader epoch. A gateway can be replaced
- * without receiving the metadata that says so, for example when it is paused or cannot reach the
- * controllers. Owned by the loop.
+ * Checks with a coordinator partition's leader whether this gateway's leader epoch is still
+ * current. A gateway can be replaced without receiving the metadata update, for example when it is
+ * paused or cannot reach the controllers. Owned by the loop.
  */
 final class Ownership {
 
@@ -111,7 +111,7 @@ final class Ownership {
             onConfirmed();
         } else if (applies
                 && response instanceof Answer.Refused<Long>(Rejected why)
-                && why.reason() == Rejection.FENCED_LEADER_EPOCH) {
+                && why.reason() == ErrorCode.FENCED_LEADER_EPOCH) {
             set(Status.REPLACED);
         }
         served.forEach(each -> each.accept(isCurrent));

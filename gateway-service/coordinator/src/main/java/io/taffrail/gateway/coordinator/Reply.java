@@ -4,8 +4,8 @@ import io.taffrail.gateway.link.Answer;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A request that waits for its answer. A machine keeps it until it knows the answer, and gives it
- * to {@link Turn#answer}; only the runtime can complete it.
+ * The handle of a request that awaits its response. A state machine keeps it until the response is
+ * known, and then passes it to {@link Turn#answer}. Only the runtime can complete it.
  */
 public final class Reply<R> {
 

@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.function.IntSupplier;
@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One shard that this gateway owns: a machine, and the state of its log. The shard loads the log,
- * then the machine takes turns with requests, timers and new metadata. After a new leader epoch the
- * shard looks at the end of the log before it goes on. After a write that failed for good it loads
- * the log again. Owned by its loop.
+ * A coordinator partition that this gateway owns: a state machine and the state of its log. It
+ * loads the log, and the machine then processes requests, timers and metadata changes. After a new
+ * leader epoch, it checks the log end offset before it continues. After a permanent write failure,
+ * it reloads the log. Owned by its loop.
  *
- * <p>While the log is loaded, requests wait for a moment: a takeover is a pause for clients and not
- * an error, as long as it is short.
+ * <p>Requests wait briefly while the log loads, so that clients see a short failover as a pause and
+ * not as an error.
  */
 final class Shard<Q extends ShardRequest<?>, E> {
 
@@ -29,23 +29,23 @@ final class Shard<Q extends ShardRequest<?>, E> {
     private static final long HOLD_MS = 1_000;
     private static final long RETRY_MS = 50;
 
-    /** What becomes of a request that comes now. */
+    /** How a new request is handled. */
     private enum Phase {
-        /** It waits: the shard will be active soon. */
+        /** It waits, because the partition will be active soon. */
         HOLDS_REQUESTS,
-        /** It is refused: the log takes long to load. */
+        /** It is rejected, because loading is taking too long. */
         REFUSES_REQUESTS,
-        /** The machine takes it. */
+        /** The state machine processes it. */
         ACTIVE,
-        /** It is refused for good: another gateway owns the shard. */
+        /** It is rejected permanently, because another gateway owns the partition. */
         GONE
     }
 
-    /** How far the machine knows the log. */
+    /** How much of the log the state machine has replayed. */
     private enum Replay {
         INCOMPLETE,
         COMPLETE,
-        /** The machine has taken its first turn as well, and set its timers. */
+        /** The state machine has also taken its first turn, and set its timers. */
         STARTED
     }
 
@@ -105,14 +105,14 @@ final class Shard<Q extends ShardRequest<?>, E> {
         this.refusals = new ShardRefusals(ports.nodeId(), partition);
     }
 
-    /** This gateway writes under that epoch now; an epoch that is known already changes nothing. */
+    /** Takes ownership under that leader epoch. Does nothing if the epoch is unchanged. */
     void own(int epoch) {
         if (epoch == leaderEpoch) {
             return;
         }
         boolean hasUnknownWrites = writes != null && !writes.isIdle();
         if (epoch > leaderEpoch + 1) {
-            // The metadata never told who owned the shard in an epoch that was passed over.
+            // The owner during a skipped epoch is unknown.
             period = null;
         }
         leaderEpoch = epoch;
@@ -124,7 +124,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
         }
     }
 
-    /** Another gateway owns it now, or none. */
+    /** Gives up ownership, which has moved to another gateway or to none. */
     void disown() {
         phase = Phase.GONE;
         ownership.reset(-1);
@@ -187,7 +187,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
                 !isActive() || isWriteDelayed || ownership.status() != Ownership.Status.CURRENT);
     }
 
-    /** The metadata has changed; a machine that is not active learns of it when it is. */
+    /** Handles a metadata change. An inactive state machine is notified when it becomes active. */
     void onMetadata() {
         MetadataImage before = seen;
         MetadataImage now = ports.image().get();
@@ -206,7 +206,10 @@ final class Shard<Q extends ShardRequest<?>, E> {
         memory.countUnwritten(machine.unwrittenBytes());
     }
 
-    /** Now, or when it is loaded; {@code otherwise} when that takes too long or never comes. */
+    /**
+     * Runs the action now or after loading. Runs {@code otherwise} if loading takes too long or
+     * never completes.
+     */
     private void whenActive(Runnable action, Runnable otherwise) {
         switch (phase) {
             case ACTIVE -> action.run();
@@ -216,8 +219,8 @@ final class Shard<Q extends ShardRequest<?>, E> {
     }
 
     /**
-     * A task that threw has changed a part of the machine's state. The machine decides nothing
-     * more, and another one replays the log.
+     * A task that threw may have left the state partly modified. The state machine processes
+     * nothing more, and a new one replays the log.
      */
     private void onBug(Throwable bug) {
         LOG.error("unexpected error in the coordinator of {}: reloading its log", partition, bug);
@@ -241,8 +244,8 @@ final class Shard<Q extends ShardRequest<?>, E> {
     }
 
     /**
-     * @param last what was written then; when it is another by now, the shard has loaded its log
-     *     again already
+     * @param last the writer at the time of the bug; if it has been replaced, the log has already
+     * been reloaded
      */
     private void reloadAfter(long pauseMs, @Nullable ShardWrites<E> last) {
         int ofEpoch = leaderEpoch;
@@ -300,8 +303,9 @@ final class Shard<Q extends ShardRequest<?>, E> {
     }
 
     /**
-     * The log has told its end under this epoch, so no other gateway adds to it from now on. Until
-     * then the previous owner could still take what is newer than what waits here.
+     * The leader has returned the log end offset under this epoch, so no other gateway can append
+     * any more. Until then, the previous owner could still accept requests newer than those waiting
+     * here.
      */
     private void beginPeriod(long end) {
         if (period == null) {
@@ -340,7 +344,7 @@ final class Shard<Q extends ShardRequest<?>, E> {
     }
 
     /**
-     * @param done what has found the end of the log; when there is another by now, it is too late
+     * @param done the load that found the log end; ignored if another load has replaced it
      */
     private void beginWriting(@Nullable ShardLoad<E> done) {
         if (done == null || done != load) {
@@ -417,10 +421,10 @@ final class Shard<Q extends ShardRequest<?>, E> {
 
     private void reloadBecause(Rejected why) {
         LOG.info("{} cannot be written for epoch {}: {}", partition, leaderEpoch, why.message());
-        boolean isFenced = why.reason() == Rejection.FENCED_LEADER_EPOCH;
+        boolean isFenced = why.reason() == ErrorCode.FENCED_LEADER_EPOCH;
         open.refuseAll(
                 new Rejected(
-                        isFenced ? Rejection.NOT_COORDINATOR : Rejection.UNKNOWN_SERVER_ERROR,
+                        isFenced ? ErrorCode.NOT_COORDINATOR : ErrorCode.UNKNOWN_SERVER_ERROR,
                         why.message()));
         reload();
     }

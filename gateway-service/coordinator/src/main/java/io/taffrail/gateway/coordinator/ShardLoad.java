@@ -12,9 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a shard's partition to its end. The end is asked for under the shard's leader epoch: what
- * was written under an earlier one lies before it or is nowhere, because the leader refuses it from
- * then on and tells no end before all that it has is replicated.
+ * Reads a coordinator partition to its end. The end offset is requested under this owner's leader
+ * epoch. A write from an earlier epoch is either before that offset or never appended, because the
+ * leader rejects it from then on, and does not return an end offset until its whole log is
+ * replicated.
  */
 final class ShardLoad<E> implements LogFollower.Listener {
 
@@ -27,8 +28,8 @@ final class ShardLoad<E> implements LogFollower.Listener {
     private final LongConsumer onEnd;
 
     /**
-     * @param onEntry each entry, in the order of the log
-     * @param onEnd called once with the offset after the last
+     * @param onEntry receives each entry, in log order
+     * @param onEnd called once with the offset after the last entry
      */
     ShardLoad(
             ShardPorts ports,
@@ -45,7 +46,7 @@ final class ShardLoad<E> implements LogFollower.Listener {
         this.onEnd = onEnd;
     }
 
-    /** Reads all of the log. */
+    /** Reads the whole log. */
     void start() {
         log.findOffset(
                 PartitionReader.LATEST,
@@ -58,7 +59,7 @@ final class ShardLoad<E> implements LogFollower.Listener {
                                 }));
     }
 
-    /** Asks only for the end. */
+    /** Requests only the end offset. */
     void findEnd() {
         log.findOffset(PartitionReader.LATEST, onEnd);
     }

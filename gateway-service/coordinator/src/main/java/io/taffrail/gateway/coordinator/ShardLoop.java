@@ -4,10 +4,10 @@ import io.taffrail.kernel.runtime.Loop;
 import java.util.function.Consumer;
 
 /**
- * A shard's view of the loop that it shares with others. A task of the shard that throws has left
- * it half changed, so the shard is told and loads its log again, and the other shards go on. What
- * is not a fault of one task, such as a heap that is full, passes through: the loop's owner stops
- * the node.
+ * A coordinator partition's view of the loop that it shares with others. A task that throws leaves
+ * the partition partly modified, so the partition is notified and reloads its log while the others
+ * continue. Errors that are not specific to one task, such as a full heap, propagate, and the
+ * loop's owner stops the node.
  */
 final class ShardLoop implements Loop {
 
@@ -15,14 +15,14 @@ final class ShardLoop implements Loop {
     private final Consumer<Throwable> onBug;
 
     /**
-     * @param onBug told on the loop
+     * @param onBug called on the loop
      */
     ShardLoop(Loop loop, Consumer<Throwable> onBug) {
         this.loop = loop;
         this.onBug = onBug;
     }
 
-    /** Runs it now, under the same guard. */
+    /** Runs the task immediately, with the same error handling. */
     void run(Runnable task) {
         try {
             task.run();
@@ -56,7 +56,7 @@ final class ShardLoop implements Loop {
         return loop.isCurrent();
     }
 
-    /** Ends the loop for all that share it. */
+    /** Closes the loop for all partitions that share it. */
     @Override
     public void close() {
         loop.close();

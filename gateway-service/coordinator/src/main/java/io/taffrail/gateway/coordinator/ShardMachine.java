@@ -4,18 +4,17 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one shard, and the rules that change it. It knows no thread, clock, log or network:
- * requests, expired timers and new metadata come in, and what is to happen goes out through the
- * {@link Turn}. What a machine wrote counts for its next decision at once, but no client learns of
- * it before it is replicated; when a write fails, the machine is thrown away, and a new one replays
- * the log. So only what was written is remembered; the rest must be able to be lost.
- *
- * @param <Q> requests
- * @param <E> entries of the log
+ * The state of one coordinator partition, and the rules that change it. It has no thread, clock,
+ * log or network: its inputs are requests, expired timers and new metadata, and its effects go
+ * through the {@link Turn}. A write applies to the machine's next decision at once, but no client
+ * sees it before it is replicated. If a write fails, the machine is discarded and a new one replays
+ * the log. Only written state survives, so all other state must be safe to lose.
+ * @param <Q> the request type
+ * @param <E> the log entry type
  */
 public interface ShardMachine<Q extends ShardRequest<?>, E> {
 
-    /** Decides on a request. It is answered in this turn or a later one, through its reply. */
+    /** Handles a request. The response is sent through its reply, in this turn or a later one. */
     void handle(Call<? extends Q> call, Turn<E> turn);
 
     /** What the request would add to the state, or null. It is rejected when memory is short. */
@@ -23,18 +22,18 @@ public interface ShardMachine<Q extends ShardRequest<?>, E> {
         return null;
     }
 
-    /** The memory of state that no entry of the log accounts for. */
+    /** The memory of state that no log entry accounts for. */
     default long unwrittenBytes() {
         return 0;
     }
 
-    /** A timer of {@link Turn#schedule} has run out. */
+    /** A timer set with {@link Turn#schedule} has expired. */
     void expire(Object timer, Turn<E> turn);
 
-    /** Takes an entry of the log in: while loading, and as part of {@link Turn#write}. */
+    /** Applies a log entry, both during loading and as part of {@link Turn#write}. */
     void replay(E entry);
 
-    /** All of the log was replayed: sets the timers that the state asks for. */
+    /** Called when the whole log has been replayed, to set the timers that the state requires. */
     void onLoaded(Turn<E> turn);
 
     /** Topics or settings of the cluster may have changed. */

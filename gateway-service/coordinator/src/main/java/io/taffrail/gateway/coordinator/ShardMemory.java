@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the heap of a shard's state from its log: the state is the newest entry of each key.
- * Owned by the shard's loop.
+ * Estimates the heap usage of a coordinator partition from its log: the state is the newest entry
+ * of each key. Owned by the partition's loop.
  */
 final class ShardMemory {
 
-    /** The objects of an entry, including the one that is kept here. */
+    /** The object overhead of an entry, including its entry in this class's map. */
     private static final int ENTRY_BYTES = 200;
 
     /** This fraction of the pool is kept for the members of existing groups. */
@@ -41,7 +41,7 @@ final class ShardMemory {
         add(bytes - (before == null ? 0 : before));
     }
 
-    /** Whether there is memory for a request; null is one that adds nothing. */
+    /** Whether there is memory for a request. Null means that the request adds nothing. */
     boolean admits(@Nullable Growth growth) {
         return growth == null
                 || pool.freeBytes() - growth.bytes()

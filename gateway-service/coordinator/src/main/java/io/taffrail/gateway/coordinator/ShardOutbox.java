@@ -1,17 +1,18 @@
 package io.taffrail.gateway.coordinator;
 
-/** Where the messages of {@link Turn#send} go. Called on the loop of the shards. */
+/** Receives the messages of {@link Turn#send}. Called on the coordinator's loop. */
 @FunctionalInterface
 public interface ShardOutbox {
 
-    /** For machines that send nothing. */
+    /** For state machines that send nothing. */
     ShardOutbox NONE =
             (shard, leaderEpoch, message) -> {
                 throw new IllegalStateException("no handler for " + message);
             };
 
     /**
-     * @param leaderEpoch in which the shard is owned, by which receivers tell its latest owner
+     * @param leaderEpoch the epoch in which the partition is owned, which lets receivers identify
+     * its latest owner
      */
     void send(int shard, int leaderEpoch, Object message);
 }

@@ -15,13 +15,12 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The world around shards.
- *
+ * The external dependencies of coordinator partitions.
  * @param nodeId this gateway
- * @param nodeEpoch under which the controllers know this run of it; negative before they do
- * @param producerIds a new identity for each call
- * @param loop owns the shards
- * @param memory for the state of all shards
+ * @param nodeEpoch the epoch of its registration; negative before it is registered
+ * @param producerIds returns a new identity on each call
+ * @param loop owns the partitions
+ * @param memory for the state of all partitions
  */
 public record ShardPorts(
         int nodeId,
@@ -59,7 +58,7 @@ public record ShardPorts(
                 SharedPool.unlimited());
     }
 
-    /** As UUIDs of version 4 are, from the chance that was given. */
+    /** A version 4 UUID from the injected random source. */
     UUID newId() {
         return new UUID(
                 random.nextLong() & ~0xf000L | 0x4000L, random.nextLong() >>> 2 | Long.MIN_VALUE);

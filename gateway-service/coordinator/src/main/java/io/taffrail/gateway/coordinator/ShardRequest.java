@@ -1,8 +1,7 @@
 package io.taffrail.gateway.coordinator;
 
 /**
- * What a machine can be asked.
- *
- * @param <R> the answer
+ * A request to a state machine.
+ * @param <R> the response type
  */
 public interface ShardRequest<R> {}

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -15,8 +15,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * The shards of one internal topic that this gateway owns: it takes them and lets them go as the
- * controller says. Owned by its loop; requests come from any thread.
+ * The partitions of one internal topic that this gateway coordinates. It loads and unloads them as
+ * the controller assigns them. Owned by its loop; requests may come from any thread.
  */
 public final class ShardRuntime<Q extends ShardRequest<?>, E> {
 
@@ -54,7 +54,7 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
 
     /**
      * @param batchBytesMax the topic's {@code max.message.bytes}
-     * @param outbox takes what machines send
+     * @param outbox receives the messages that state machines send
      */
     public ShardRuntime(
             ShardPorts ports,
@@ -97,9 +97,9 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
     }
 
     /**
-     * What an earlier run of this gateway owned is not ours, though the image before our
-     * registration says so: under the same epoch, what that run sent last could still arrive at the
-     * log, after what we write.
+     * An image from before this registration may show partitions that an earlier run of this
+     * gateway owned. They must not be used: under the same epoch, that run's last writes could
+     * still reach the log after this run's.
      */
     private boolean isOfThisRun(MetadataImage image) {
         long registration = ports.nodeEpoch().getAsLong();
@@ -127,13 +127,16 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
                 outbox);
     }
 
-    /** Hands a request to a shard. Any thread; it is always answered, at the latest at its end. */
+    /**
+     * Submits a request to a partition. Any thread. It always gets a response, at the latest when
+     * the partition is unloaded.
+     */
     public void submit(int partition, Call<? extends Q> call) {
         boolean taken = ports.loop().offer(() -> pass(partition, call));
         if (!taken) {
             refuse(
                     call,
-                    Rejection.COORDINATOR_NOT_AVAILABLE,
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
                     "gateway " + ports.nodeId() + " is overloaded: retry later");
         }
     }
@@ -143,7 +146,7 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
         if (shard == null) {
             refuse(
                     call,
-                    Rejection.NOT_COORDINATOR,
+                    ErrorCode.NOT_COORDINATOR,
                     "gateway "
                             + ports.nodeId()
                             + " is not the coordinator of "
@@ -155,7 +158,7 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
         }
     }
 
-    private void refuse(Call<? extends Q> call, Rejection reason, String message) {
+    private void refuse(Call<? extends Q> call, ErrorCode reason, String message) {
         call.reply().complete(Answer.refused(reason, message));
     }
 
@@ -166,7 +169,10 @@ public final class ShardRuntime<Q extends ShardRequest<?>, E> {
         return known.appliedIndex() > 0;
     }
 
-    /** The shards that are here now, loaded or not. Completes on the runtime's loop. */
+    /**
+     * The partitions that this gateway currently owns, loaded or not. Completes on the runtime's
+     * loop.
+     */
     public CompletableFuture<List<Integer>> owned() {
         var owned = new CompletableFuture<List<Integer>>();
         ports.loop().execute(() -> owned.complete(new ArrayList<>(shards.keySet())));

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The timers of a shard, by their value: one that is set again replaces the one before. They stand
- * still while the shard cannot serve heartbeats.
+ * The timers of a coordinator partition, keyed by value: setting one again replaces it. They are
+ * paused while the partition cannot serve heartbeats.
  */
 final class ShardTimers {
 

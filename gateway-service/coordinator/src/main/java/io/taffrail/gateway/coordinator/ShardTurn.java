@@ -3,15 +3,15 @@ package io.taffrail.gateway.coordinator;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.UUID;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one {@link Turn} of a shard, which serves each step after the other. It writes to the log and
- * sends answers between {@link #begin} and {@link #end}. Owned by the shard's loop.
+ * The single {@link Turn} of a coordinator partition, reused for every step. It writes to the log
+ * and sends responses between {@link #begin} and {@link #end}. Owned by the partition's loop.
  */
 final class ShardTurn<E> implements Turn<E> {
 
@@ -48,8 +48,8 @@ final class ShardTurn<E> implements Turn<E> {
     }
 
     /**
-     * @param machine takes each entry at once
-     * @param log where entries go under that leader epoch
+     * @param machine applies each entry at once
+     * @param log receives the entries under that leader epoch
      */
     void begin(ShardMachine<?, E> machine, ShardWrites<E> log, int leaderEpoch) {
         writing = new Writing<>(machine, log, leaderEpoch);
@@ -95,10 +95,10 @@ final class ShardTurn<E> implements Turn<E> {
         }
     }
 
-    /** Any other error can end a client, or make it abandon its partitions. */
-    private static boolean isRoutine(Rejection reason) {
-        return reason == Rejection.REBALANCE_IN_PROGRESS
-                || reason == Rejection.CONCURRENT_TRANSACTIONS;
+    /** Any other error can stop a client, or make it abandon its partitions. */
+    private static boolean isRoutine(ErrorCode reason) {
+        return reason == ErrorCode.REBALANCE_IN_PROGRESS
+                || reason == ErrorCode.CONCURRENT_TRANSACTIONS;
     }
 
     @Override

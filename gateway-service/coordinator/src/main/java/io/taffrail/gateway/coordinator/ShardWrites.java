@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.BatchWriter;
 import io.taffrail.protocol.records.Compression;
@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a shard wrote under one leader epoch, on its way into the log: one batch at a time, under a
- * producer id of its own, so that a batch whose fate is unknown is sent again until it is known and
- * is never in the log twice, nor after a later one. Answers wait here for what they depend on.
+ * Writes a coordinator partition's entries to the log under one leader epoch. It sends one batch at
+ * a time with its own producer id, so a batch whose outcome is unknown can be retried until it is
+ * known, and is never duplicated or reordered. Responses wait here for the writes that they depend
+ * on.
  */
 final class ShardWrites<E> {
 
@@ -30,7 +31,7 @@ final class ShardWrites<E> {
     private static final int BATCH_BYTES_MAX = 256 * 1024;
     private static final int TIMEOUT_MS = 2_000;
 
-    /** What a batch of one record has besides its key and value, at most. */
+    /** The maximum size of a single-record batch, excluding its key and value. */
     private static final int OVERHEAD_BYTES = BatchHeader.SIZE_BYTES + 32;
 
     private static final long RETRY_MS = 50;
@@ -51,12 +52,15 @@ final class ShardWrites<E> {
     private boolean willSend;
     private boolean isOver;
 
-    /** Is told of the outcome. */
+    /** Receives the outcome of writes. */
     interface Owner {
-        /** All up to that offset, which is not included, is replicated. */
+        /** Everything before that offset is replicated. */
         void onReplicated(long nextOffset);
 
-        /** Nothing can be written any more under this epoch; what is not replicated yet is void. */
+        /**
+         * Nothing more can be written under this epoch. Entries that are not yet replicated are
+         * void.
+         */
         void onBroken(Rejected why);
 
         /** A batch is being retried, and all responses wait for it. */
@@ -69,7 +73,7 @@ final class ShardWrites<E> {
     private record Sealed(ByteBuffer batch, int recordCount, List<Runnable> answers) {}
 
     /**
-     * @param batchBytesMax what the log takes at once
+     * @param batchBytesMax the largest batch that the log accepts
      */
     ShardWrites(
             ShardPorts ports,
@@ -88,7 +92,7 @@ final class ShardWrites<E> {
         this.owner = owner;
     }
 
-    /** Why the log would not take the entry, in Kafka's code for it; null when it would. */
+    /** Returns Kafka's error if the log would reject the entry, or else null. */
     static <E> @Nullable Rejected objection(
             EntryCodec<E> codec, E entry, TopicPartition partition, int batchBytesMax) {
         ByteBuffer value = codec.value(entry);
@@ -101,11 +105,11 @@ final class ShardWrites<E> {
         }
         var tooLarge =
                 new Rejected(
-                        Rejection.UNKNOWN_SERVER_ERROR,
+                        ErrorCode.UNKNOWN_SERVER_ERROR,
                         ("the coordinator would have to write a batch of %d bytes to %s, but max.message.bytes is %d:"
                                         + " increase it on that topic, or reduce the group's members or subscriptions")
                                 .formatted(bytes, partition, batchBytesMax));
-        // Most of the requests have no place for a reason in their answer.
+        // Most response types have no field for an error message.
         LOG.warn("rejected a request: {}", tooLarge.message());
         return tooLarge;
     }
@@ -125,7 +129,9 @@ final class ShardWrites<E> {
         }
     }
 
-    /** Runs it when everything that was written up to now is replicated; never when it is void. */
+    /**
+     * Runs the task when everything written so far is replicated, and never if those writes fail.
+     */
     void afterAll(Runnable answer) {
         if (!writer.isEmpty()) {
             answers.add(answer);
@@ -152,8 +158,8 @@ final class ShardWrites<E> {
     }
 
     /**
-     * Sends nothing more, drops what was not sent, and runs that once it is known whether the batch
-     * that is under way is in the log.
+     * Stops sending, drops unsent entries, and runs the task once the outcome of the batch in
+     * flight is known.
      */
     void giveUp(Runnable then) {
         writer.reset();
@@ -166,7 +172,8 @@ final class ShardWrites<E> {
             Sealed unknown = underWay;
             unknown.answers().clear();
             whenKnown = then;
-            // It may be its sending that failed. The log takes it once, however often it comes.
+            // Sending the batch may be what failed. The log appends it only once, however often it
+            // is sent.
             ports.loop().schedule(RETRY_MS, () -> resend(unknown));
         }
     }
@@ -241,14 +248,14 @@ final class ShardWrites<E> {
     }
 
     /**
-     * Whether sending the same batch again can change nothing. All else may pass, or leaves open
+     * Whether retrying the same batch cannot help. Any other error may be transient, or leaves open
      * whether the batch is in the log.
      */
-    private static boolean isFinal(Rejection reason) {
+    private static boolean isFinal(ErrorCode reason) {
         return reason.isInvalidBatch()
                 || reason.isProducerMismatch()
-                || reason == Rejection.FENCED_LEADER_EPOCH
-                || reason == Rejection.INVALID_TOPIC_EXCEPTION
-                || reason == Rejection.DUPLICATE_SEQUENCE_NUMBER;
+                || reason == ErrorCode.FENCED_LEADER_EPOCH
+                || reason == ErrorCode.INVALID_TOPIC_EXCEPTION
+                || reason == ErrorCode.DUPLICATE_SEQUENCE_NUMBER;
     }
 }

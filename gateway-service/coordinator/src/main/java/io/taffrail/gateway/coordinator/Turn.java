@@ -2,20 +2,19 @@ package io.taffrail.gateway.coordinator;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a machine: what it may see of the world, and what it wants done. A response leaves
- * after everything that was written before it is replicated.
- *
- * @param <E> entries of the log
+ * One step of a state machine: what it can read from its environment, and the effects that it
+ * requests. A response is sent after everything written before it is replicated.
+ * @param <E> the log entry type
  */
 public interface Turn<E> {
 
-    /** The time of day, for what is written. Timers do not depend on it. */
+    /** The wall-clock time, for written entries. Timers do not depend on it. */
     long nowMs();
 
     MetadataImage image();
@@ -23,13 +22,13 @@ public interface Turn<E> {
     /** A new random id, for members. */
     UUID newId();
 
-    /** Appends to the log, and replays into the machine at once. */
+    /** Appends the entry to the log, and applies it to the state machine at once. */
     void write(E entry);
 
     /**
-     * Why the log would not take the entry, or null. What a client can make as large as it likes is
-     * asked about before anything changes: a write that the log refuses ends what all others of the
-     * shard have under way.
+     * Returns an error if the log would reject the entry, or else null. Check entries whose size a
+     * client controls before changing any state: a rejected write fails all requests in progress on
+     * the partition.
      */
     default @Nullable Rejected objection(E entry) {
         return null;
@@ -38,23 +37,21 @@ public interface Turn<E> {
     <R> void answer(Reply<R> reply, Answer<R> answer);
 
     /**
-     * Answers with what was written, and only if no other gateway can have written since: the log
-     * is asked whether it still takes this one's word. Errors are always confirmed in this way.
+     * Responds from written state, but only if no other gateway can have written since: the
+     * partition leader must confirm this gateway's epoch. Errors are always confirmed in this way.
      */
     <R> void answerIfCurrent(Reply<R> reply, Answer<R> answer);
 
     /**
-     * Gives something to the world outside of the shard once all that was written up to now is
-     * replicated; never when that does not happen, since then it is not decided either. What was
-     * not sent, or not taken note of there, a machine sends again when it is loaded.
+     * Sends a message outside the partition once everything written so far is replicated. If
+     * replication fails, the decision is void and nothing is sent. After loading, a state machine
+     * resends messages that were not sent or not acknowledged.
      */
     void send(Object message);
 
     /**
-     * Calls the machine's {@link ShardMachine#expire} after that time, in place of a timer that
-     * equals this one.
-     *
-     * @param timer a value with equals, that tells what is to happen
+     * Calls {@link ShardMachine#expire} after the delay, replacing any equal timer.
+     * @param timer a value that implements equals and identifies the action
      */
     void schedule(Object timer, long delayMs);
 
@@ -68,7 +65,7 @@ public interface Turn<E> {
         answer(reply, Answer.refused(rejected));
     }
 
-    default <R> void refuse(Reply<R> reply, Rejection reason, String message) {
+    default <R> void refuse(Reply<R> reply, ErrorCode reason, String message) {
         answer(reply, Answer.refused(reason, message));
     }
 }

@@ -3,10 +3,10 @@ package io.taffrail.gateway.coordinator;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A machine that has a bug: it does what it is told to, and then throws, once. */
+/** A state machine with an injected bug: it performs a step and then throws, once. */
 final class FaultyMachine<Q extends ShardRequest<?>, E> implements ShardMachine<Q, E> {
 
-    /** Where the bug is met. */
+    /** The step at which it throws. */
     enum Step {
         REQUEST,
         REPLAY,
@@ -18,7 +18,7 @@ final class FaultyMachine<Q extends ShardRequest<?>, E> implements ShardMachine<
     private boolean isLoaded;
 
     /**
-     * @param fault where to throw next; nothing once that has happened
+     * @param fault the step at which to throw next; cleared afterwards
      */
     FaultyMachine(ShardMachine<Q, E> machine, AtomicReference<Step> fault) {
         this.machine = machine;

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with a log and a clock that the test moves: whatever is written is replicated at once.
+ * Drives a state machine with a log and a clock that the test controls. Writes are replicated
+ * immediately.
  */
 public final class Rehearsal<Q extends ShardRequest<?>, E> {
 
@@ -57,7 +58,7 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
                 @Override
                 public @Nullable Rejected objection(E entry) {
                     return tooLarge.test(entry)
-                            ? new Rejected(Rejection.UNKNOWN_SERVER_ERROR, "too large")
+                            ? new Rejected(ErrorCode.UNKNOWN_SERVER_ERROR, "too large")
                             : null;
                 }
 
@@ -97,13 +98,13 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
         machine.onLoaded(turn);
     }
 
-    /** An answer that may not be there yet. */
+    /** A response that may still be pending. */
     public record Asked<R>(CompletableFuture<Answer<R>> future) {
         public boolean isOpen() {
             return !future.isDone();
         }
 
-        /** The answer; fails the test when there is none or it is a refusal. */
+        /** The value. Fails the test if the response is pending or a rejection. */
         public R value() {
             return switch (now()) {
                 case Answer.Given<R> given -> given.value();
@@ -112,8 +113,8 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
             };
         }
 
-        /** The refusal; fails the test when there is no answer or it is a value. */
-        public Rejection refusal() {
+        /** The rejection. Fails the test if the response is pending or a value. */
+        public ErrorCode refusal() {
             return switch (now()) {
                 case Answer.Given<R> given -> throw new AssertionError("granted: " + given.value());
                 case Answer.Refused<R> refused -> refused.rejected().reason();
@@ -129,19 +130,19 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
         }
     }
 
-    @SuppressWarnings("unchecked") // Q is the kind of request that the machine takes
+    @SuppressWarnings("unchecked") // Q is the machine's request type
     public <R> Asked<R> ask(ShardRequest<R> request) {
         var answer = new CompletableFuture<Answer<R>>();
         machine.handle((Call<? extends Q>) (Call<?>) Call.of(request, answer), turn);
         return new Asked<>(answer);
     }
 
-    /** The log takes no such entry from now on. */
+    /** Makes the log reject matching entries. */
     public void takeNone(Predicate<E> entries) {
         tooLarge = entries;
     }
 
-    /** Lets time pass; what is due happens in its order. */
+    /** Advances the clock, and runs the due timers in order. */
     public void advance(long ms) {
         long until = nowMs + ms;
         while (true) {
@@ -161,12 +162,12 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
         machine.onMetadata(before, turn);
     }
 
-    /** As when another gateway takes the shard over: all that was not written is gone. */
+    /** Simulates a takeover by another gateway, which loses all state that is not in the log. */
     public void reload() {
         reload(image);
     }
 
-    /** As when the other gateway knows more of the cluster than the one before has learnt. */
+    /** Simulates a takeover by a gateway with newer metadata. */
     public void reload(MetadataImage known) {
         image = known;
         timers.clear();
@@ -175,8 +176,8 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
         machine.onLoaded(turn);
     }
 
-    /** What another gateway would answer that has loaded the log; nothing changes here. */
-    @SuppressWarnings("unchecked") // Q is the kind of request that the machine takes
+    /** The response of another gateway that has loaded the log. This machine is unchanged. */
+    @SuppressWarnings("unchecked") // Q is the machine's request type
     public <R> Asked<R> askLoaded(ShardRequest<R> request) {
         ShardMachine<Q, E> other = factory.get();
         log.forEach(other::replay);
@@ -185,12 +186,12 @@ public final class Rehearsal<Q extends ShardRequest<?>, E> {
         return new Asked<>(answer);
     }
 
-    /** All that was ever written, in its order. */
+    /** All entries ever written, in order. */
     public List<E> log() {
         return List.copyOf(log);
     }
 
-    /** What the machine sent since this was last asked. */
+    /** The messages that the machine has sent since the last call. */
     public List<Object> takeSent() {
         List<Object> all = List.copyOf(sent);
         sent.clear();

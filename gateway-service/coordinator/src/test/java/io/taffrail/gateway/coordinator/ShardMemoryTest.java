@@ -9,7 +9,7 @@ import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class ShardMemoryTest extends ShardsInMemory {
 
     private Answer<Object> commitAs(String group) throws Exception {
         var offsets = List.of(new Offset(ORDERS, null, 1, -1, null));
-        return ask(one, new Commit(group, "", null, -1, -1, Rejection.ILLEGAL_GENERATION, offsets))
+        return ask(one, new Commit(group, "", null, -1, -1, ErrorCode.ILLEGAL_GENERATION, offsets))
                 .get();
     }
 
@@ -37,11 +37,12 @@ class ShardMemoryTest extends ShardsInMemory {
         long taken = memory.takenBytes();
 
         assertThat(groups).isBetween(20, 100);
-        assertThat(refusal(commitAs("another"))).isEqualTo(Rejection.COORDINATOR_NOT_AVAILABLE);
+        assertThat(refusal(commitAs("another"))).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         assertThat(commit(one, 2)).isInstanceOf(Answer.Given.class);
         assertThat(memory.takenBytes()).isEqualTo(taken);
 
-        // The next owner counts the same from the log, and the previous one counts nothing.
+        // The next owner computes the same usage from the log, and the previous owner's drops to
+        // zero.
         assign(OTHER);
         await().ignoreExceptions().untilAsserted(() -> assertThat(committed(other)).isEqualTo(2));
         await().until(() -> memory.takenBytes() == taken);
@@ -63,7 +64,7 @@ class ShardMemoryTest extends ShardsInMemory {
                                         null,
                                         -1,
                                         -1,
-                                        Rejection.ILLEGAL_GENERATION,
+                                        ErrorCode.ILLEGAL_GENERATION,
                                         offsets))
                         .get();
             }
@@ -73,21 +74,21 @@ class ShardMemoryTest extends ShardsInMemory {
     }
 
     @Test
-    void aRejectedJoinTakesNothingAndAMemberCountsWhileItWaits() throws Exception {
+    void aRejectedJoinUsesNoMemoryAndAWaitingMemberDoes() throws Exception {
         assign(ONE);
         await().until(() -> commit(one, 1) instanceof Answer.Given);
         long before = memory.takenBytes();
 
         for (int i = 0; i < 10; i++) {
             assertThat(refusal(ask(one, join("unknown")).get()))
-                    .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                    .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         }
         assertThat(memory.takenBytes()).isEqualTo(before);
 
         ask(one, join(""));
         ask(one, join(""));
         assertThat(refusal(ask(one, join("")).get()))
-                .isEqualTo(Rejection.COORDINATOR_NOT_AVAILABLE);
+                .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
 
     private static Join join(String memberId) {

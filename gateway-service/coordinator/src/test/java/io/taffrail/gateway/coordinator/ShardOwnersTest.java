@@ -4,19 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchHeader;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Who owns a shard, and what the next owner knows and takes. */
+/**
+ * Ownership of a coordinator partition: the state that a new owner loads, and the requests that it
+ * accepts.
+ */
 class ShardOwnersTest extends ShardsInMemory {
 
     @Test
-    void whoDoesNotOwnTheShardSaysSo() throws Exception {
-        assertThat(refusal(commit(one, 1))).isEqualTo(Rejection.NOT_COORDINATOR);
+    void aGatewayThatIsNotTheOwnerRejectsRequests() throws Exception {
+        assertThat(refusal(commit(one, 1))).isEqualTo(ErrorCode.NOT_COORDINATOR);
     }
 
     @Test
@@ -31,23 +34,23 @@ class ShardOwnersTest extends ShardsInMemory {
                 .containsExactly(1);
     }
 
-    /** Its last batch may still be on the way to the log, under the same epoch. */
+    /** The previous process's last batch may still be in flight, with the same epoch. */
     @Test
-    void whatAnEarlierRunOwnedIsNotOursBeforeTheControllersKnowThisOne() throws Exception {
+    void aRestartedGatewayOwnsNothingUntilItHasRegisteredAgain() throws Exception {
         var registration = new AtomicLong(-1);
         var again = gateway(ONE, registration::get);
         assign(ONE);
-        assertThat(refusal(commit(again, 8))).isEqualTo(Rejection.NOT_COORDINATOR);
+        assertThat(refusal(commit(again, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
 
         registration.set(cluster.image().appliedIndex() + 1);
-        assertThat(refusal(commit(again, 8))).isEqualTo(Rejection.NOT_COORDINATOR);
+        assertThat(refusal(commit(again, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
         assign(ONE);
 
         assertThat(commit(again, 9)).isInstanceOf(Answer.Given.class);
     }
 
     @Test
-    void theNextOwnerKnowsItAlsoFromALogThatWasCompacted() throws Exception {
+    void theNextOwnerLoadsTheStateFromACompactedLog() throws Exception {
         assign(ONE);
         commit(one, 6);
         commit(one, 7);
@@ -60,9 +63,9 @@ class ShardOwnersTest extends ShardsInMemory {
         assertThat(committed(other)).isEqualTo(8);
     }
 
-    /** As after deletions whose markers are gone too. */
+    /** As after compaction has also removed the tombstones. */
     @Test
-    void aShardIsLoadedWhoseLastOffsetsAreEmpty() throws Exception {
+    void aPartitionWhoseLastOffsetsAreEmptyIsLoaded() throws Exception {
         assign(ONE);
         commit(one, 7);
         commit(one, 8);
@@ -74,14 +77,14 @@ class ShardOwnersTest extends ShardsInMemory {
     }
 
     @Test
-    void theNextOwnerKnowsWhatWasCommitted() throws Exception {
+    void theNextOwnerLoadsTheCommittedOffsets() throws Exception {
         assign(ONE);
         commit(one, 7);
 
         assign(OTHER);
 
         assertThat(committed(other)).isEqualTo(7);
-        assertThat(refusal(commit(one, 8))).isEqualTo(Rejection.NOT_COORDINATOR);
+        assertThat(refusal(commit(one, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
         assertThat(commit(other, 9)).isInstanceOf(Answer.Given.class);
         assertThat(cluster.batches(SHARD))
                 .extracting(BatchHeader::partitionLeaderEpoch)
@@ -89,7 +92,7 @@ class ShardOwnersTest extends ShardsInMemory {
     }
 
     @Test
-    void whatMayHaveBeenSentBeforeTheShardWasAnothersIsNotTaken() throws Exception {
+    void aRequestThatMayPredateAnotherOwnerIsRejected() throws Exception {
         assign(ONE);
         commit(one, 7);
         long beforeNs = Clock.system().nanoTime();
@@ -98,25 +101,25 @@ class ShardOwnersTest extends ShardsInMemory {
         assign(ONE);
         commit(one, 10);
 
-        assertThat(refusal(sent(one, beforeNs, 8))).isEqualTo(Rejection.NOT_COORDINATOR);
+        assertThat(refusal(sent(one, beforeNs, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
         assertThat(committed(one)).isEqualTo(10);
         assertThat(sent(one, Clock.system().nanoTime(), 11)).isInstanceOf(Answer.Given.class);
     }
 
     @Test
-    void anOwnerBetweenThatNobodyToldOfCountsAsWell() throws Exception {
+    void anUnobservedIntermediateOwnerAlsoCounts() throws Exception {
         assign(ONE);
         commit(one, 7);
         long beforeNs = Clock.system().nanoTime();
         assign(OTHER, ONE);
         commit(one, 10);
 
-        assertThat(refusal(sent(one, beforeNs, 8))).isEqualTo(Rejection.NOT_COORDINATOR);
+        assertThat(refusal(sent(one, beforeNs, 8))).isEqualTo(ErrorCode.NOT_COORDINATOR);
     }
 
-    /** The log takes what the owner before writes until it has heard of the new one. */
+    /** The log accepts the previous owner's writes until it learns of the new owner. */
     @Test
-    void whatWaitedForTheLogToKnowTheOwnerIsNotTaken() throws Exception {
+    void aRequestThatWaitedForTheLogToLearnTheOwnerIsRejected() throws Exception {
         assign(OTHER);
         commit(other, 9);
         cluster.holdOffsets();
@@ -126,12 +129,12 @@ class ShardOwnersTest extends ShardsInMemory {
         var waiting = asked(one, Clock.system().nanoTime(), 8);
         cluster.releaseOffsets();
 
-        assertThat(refusal(waiting.get(10, TimeUnit.SECONDS))).isEqualTo(Rejection.NOT_COORDINATOR);
+        assertThat(refusal(waiting.get(10, TimeUnit.SECONDS))).isEqualTo(ErrorCode.NOT_COORDINATOR);
         assertThat(committed(one)).isEqualTo(9);
     }
 
     @Test
-    void theFirstOwnerTakesWhatWasSentBeforeItKnew() throws Exception {
+    void theFirstOwnerAcceptsRequestsSentBeforeItLearnedOfItsOwnership() throws Exception {
         long beforeNs = Clock.system().nanoTime();
         assign(ONE);
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a shard answers while its log takes, loses or refuses writes. */
+/** A coordinator partition's responses when its log accepts, loses or rejects writes. */
 class ShardTest extends ShardsInMemory {
 
     @Test
-    void nothingIsAnsweredBeforeItIsInTheLog() throws Exception {
+    void noResponseIsSentBeforeTheWriteIsInTheLog() throws Exception {
         assign(ONE);
         commit(one, 1);
         cluster.holdWrites();
@@ -53,10 +53,10 @@ class ShardTest extends ShardsInMemory {
     }
 
     @Test
-    void aWriteOfUnknownFateIsSentAgainAndIsThereOnce() throws Exception {
+    void aWriteWithAnUnknownOutcomeIsRetriedAndStoredOnce() throws Exception {
         assign(ONE);
         commit(one, 1);
-        cluster.refuseNext(Rejection.NETWORK_EXCEPTION, Rejection.NOT_ENOUGH_REPLICAS);
+        cluster.refuseNext(ErrorCode.NETWORK_EXCEPTION, ErrorCode.NOT_ENOUGH_REPLICAS);
 
         assertThat(commit(one, 2)).isInstanceOf(Answer.Given.class);
 
@@ -73,27 +73,27 @@ class ShardTest extends ShardsInMemory {
     }
 
     @Test
-    void whatWasRefusedForGoodIsForgotten() throws Exception {
+    void aPermanentlyRejectedWriteIsDiscarded() throws Exception {
         assign(ONE);
         commit(one, 1);
-        cluster.refuseNext(Rejection.MESSAGE_TOO_LARGE);
+        cluster.refuseNext(ErrorCode.MESSAGE_TOO_LARGE);
 
-        assertThat(refusal(commit(one, 2))).isEqualTo(Rejection.UNKNOWN_SERVER_ERROR);
+        assertThat(refusal(commit(one, 2))).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
 
         assertThat(committed(one)).isEqualTo(1);
     }
 
     @Test
-    void whoeverIsFencedAnswersThatAnotherCoordinates() throws Exception {
+    void aFencedCoordinatorRespondsWithNotCoordinator() throws Exception {
         assign(ONE);
         commit(one, 1);
-        cluster.refuseNext(Rejection.FENCED_LEADER_EPOCH);
+        cluster.refuseNext(ErrorCode.FENCED_LEADER_EPOCH);
 
-        assertThat(refusal(commit(one, 2))).isEqualTo(Rejection.NOT_COORDINATOR);
+        assertThat(refusal(commit(one, 2))).isEqualTo(ErrorCode.NOT_COORDINATOR);
     }
 
     @Test
-    void aNewLeaderOfThePartitionIsAPauseAndNoError() throws Exception {
+    void aLeaderChangeCausesAPauseButNoError() throws Exception {
         assign(ONE);
         commit(one, 1);
 
@@ -107,28 +107,28 @@ class ShardTest extends ShardsInMemory {
     }
 
     @Test
-    void anOffsetIsNotToldWithoutTheLogsConsent() throws Exception {
+    void anOffsetIsNotReturnedUntilTheLogConfirmsOwnership() throws Exception {
         assign(ONE);
         commit(one, 1);
-        cluster.refuseNextOffset(Rejection.FENCED_LEADER_EPOCH);
+        cluster.refuseNextOffset(ErrorCode.FENCED_LEADER_EPOCH);
 
         assertThat(refusal(fetched(one).get(10, TimeUnit.SECONDS)))
-                .isEqualTo(Rejection.NOT_COORDINATOR);
+                .isEqualTo(ErrorCode.NOT_COORDINATOR);
         assign(ONE);
         assertThat(committed(one)).isEqualTo(1);
     }
 
     @ParameterizedTest
     @EnumSource(FaultyMachine.Step.class)
-    void whatABugHasHalfChangedDecidesNothingMore(FaultyMachine.Step step) throws Exception {
+    void statePartlyChangedByABugIsNotUsedAgain(FaultyMachine.Step step) throws Exception {
         assign(ONE);
         commit(one, 1);
 
         fault.set(step);
         if (step == FaultyMachine.Step.REQUEST) {
-            assertThat(refusal(commit(one, 2))).isEqualTo(Rejection.UNKNOWN_SERVER_ERROR);
+            assertThat(refusal(commit(one, 2))).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
         } else {
-            // Another owner wrote in between, so that the log is loaded.
+            // Another owner wrote in between, which forces a reload of the log.
             assign(OTHER);
             assign(ONE);
         }
@@ -140,11 +140,11 @@ class ShardTest extends ShardsInMemory {
     }
 
     @Test
-    void afterABugTheLogSaysWhatWasCommitted() throws Exception {
+    void afterABugTheCommittedStateIsReloadedFromTheLog() throws Exception {
         assign(ONE);
         commit(one, 1);
         fault.set(FaultyMachine.Step.REQUEST);
-        assertThat(refusal(commit(one, 2))).isEqualTo(Rejection.UNKNOWN_SERVER_ERROR);
+        assertThat(refusal(commit(one, 2))).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
 
         await().atMost(10, TimeUnit.SECONDS)
                 .until(() -> fetched(one).get(10, TimeUnit.SECONDS) instanceof Answer.Given);

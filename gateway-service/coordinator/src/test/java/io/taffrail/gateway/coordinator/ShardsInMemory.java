@@ -15,7 +15,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.SharedPool;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Two gateways and a shard that either may own, over logs in memory. */
+/** Two gateways and a coordinator partition that either may own, on in-memory logs. */
 abstract class ShardsInMemory {
 
     static final String TOPIC = CoordinatedTopics.CONSUMER_OFFSETS;
@@ -100,7 +100,7 @@ abstract class ShardsInMemory {
         return runtime;
     }
 
-    /** To one after the other, of whom only the last is heard of. */
+    /** Assigns the partition to each gateway in turn. Listeners see only the last assignment. */
     void assign(int... gateways) {
         TopicImage topic = Objects.requireNonNull(cluster.image().topic(TOPIC));
         PartitionImage shard = topic.partitions().getFirst();
@@ -122,7 +122,7 @@ abstract class ShardsInMemory {
                 null,
                 -1,
                 -1,
-                Rejection.ILLEGAL_GENERATION,
+                ErrorCode.ILLEGAL_GENERATION,
                 List.of(new Offset(ORDERS, null, offset, -1, null)));
     }
 
@@ -161,14 +161,14 @@ abstract class ShardsInMemory {
         throw new AssertionError(answer);
     }
 
-    static Rejection refusal(Answer<?> answer) {
+    static ErrorCode refusal(Answer<?> answer) {
         if (answer instanceof Answer.Refused<?> refused) {
             return refused.rejected().reason();
         }
         throw new AssertionError(answer);
     }
 
-    @SuppressWarnings("unchecked") // the tests only look at what they asked for
+    @SuppressWarnings("unchecked") // each test reads only the result type of its own request
     static CompletableFuture<Answer<Object>> ask(
             ShardRuntime<GroupRequest<?>, GroupEntry> of, GroupRequest<?> request) {
         var answer = new CompletableFuture<Answer<Object>>();

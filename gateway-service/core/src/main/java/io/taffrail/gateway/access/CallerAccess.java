@@ -9,7 +9,7 @@ import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,12 +17,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose request it is, and what that caller may do at the moment of the question. What goes on for
- * long asks again, since rights are withdrawn and passwords changed meanwhile. Any thread may ask.
+ * The caller of a request, and that caller's current permissions. Long-running operations check
+ * again, since permissions can be revoked and passwords changed. Thread-safe.
  */
 public final class CallerAccess {
 
-    /** For a client that shows nothing where it must. */
+    /** The message for a client that sends no credentials where they are required. */
     public static final String SIGN_IN =
             "authentication is required: send a user name and password (Basic), an API key (X-API-Key)"
                     + " or a token (Bearer)";
@@ -38,10 +38,9 @@ public final class CallerAccess {
     private record Permission(Operation operation, ResourceKind kind, String name) {}
 
     /**
-     * What the caller has shown.
-     *
-     * @param clientId as Kafka clients have one, for quotas; empty without one
-     * @param scope null unless it was a token that is good for some records only
+     * What the caller has authenticated with.
+     * @param clientId a client id as in Kafka, for quotas; empty if there is none
+     * @param scope null unless the credential is a token that is restricted to some records
      */
     record Shown(
             Caller caller, String clientId, Credential credential, @Nullable TokenScope scope) {}
@@ -51,7 +50,7 @@ public final class CallerAccess {
         this.shown = shown;
     }
 
-    /** Of what the gateway does for itself. */
+    /** For operations that the gateway performs for itself. */
     public static CallerAccess unlimited() {
         return new CallerRights(() -> AccessRules.NONE, () -> AccessImage.EMPTY, Clock.system())
                 .anonymous("");
@@ -65,7 +64,7 @@ public final class CallerAccess {
         return shown.credential();
     }
 
-    /** What the caller's token is good for; null for all that the caller may do. */
+    /** The scope of the caller's token; null if the caller has its full permissions. */
     public @Nullable TokenScope scope() {
         return shown.scope();
     }
@@ -77,22 +76,24 @@ public final class CallerAccess {
                 rights, new Shown(by.caller(), clientId, by.credential(), by.scope()));
     }
 
-    /** The same user, whatever he has shown: for what is shared by all of his connections. */
+    /**
+     * The same user, independent of any credential, for state that all of the user's connections
+     * share.
+     */
     public CallerAccess lasting() {
         Shown by = shown;
         return new CallerAccess(
                 rights, new Shown(by.caller(), by.clientId(), Credential.LASTING, by.scope()));
     }
 
-    /** Whether nothing has been shown where something must be. */
+    /** Whether required credentials are missing. */
     public boolean isMissing() {
         return shown.credential() == Credential.MISSING;
     }
 
     /**
-     * Takes over what the caller has shown later, on the same socket.
-     *
-     * @return false when it is for another user, or for other records
+     * Switches to a credential that the caller has sent later on the same socket.
+     * @return false if it is for another user or another scope
      */
     public boolean renew(CallerAccess later) {
         Shown before = shown;
@@ -109,7 +110,7 @@ public final class CallerAccess {
         return true;
     }
 
-    /** What the caller may do now, as long as {@link #end} has nothing to say. */
+    /** The caller's current permissions. They apply only while {@link #end} returns null. */
     public Access now() {
         Shown by = shown;
         if (by.credential() == Credential.MISSING) {
@@ -119,7 +120,7 @@ public final class CallerAccess {
         if (by.scope() == null) {
             return all;
         }
-        // The same object as long as nothing changes, so that answers can be remembered.
+        // Returns the same object while nothing changes, so that results can be cached.
         ScopedAccess known = scoped;
         if (known == null || known.ofMaker() != all || known.scope() != by.scope()) {
             known = new ScopedAccess(all, by.scope());
@@ -132,18 +133,18 @@ public final class CallerAccess {
         return rights.rules();
     }
 
-    /** Whether there are rules at all, and not everybody may do everything. */
+    /** Whether ACLs are enforced. Otherwise all operations are allowed. */
     public boolean areAclsOn() {
         return rights.rules().settings().areAclsOn();
     }
 
-    /** Why the caller is not or no longer signed in, or null. */
+    /** Returns a rejection if the caller is not or no longer authenticated, or else null. */
     public @Nullable Rejected end() {
         Shown by = shown;
         if (rights.holds(by.credential())) {
             return null;
         }
-        return new Rejected(Rejection.SASL_AUTHENTICATION_FAILED, whyEnded(by));
+        return new Rejected(ErrorCode.SASL_AUTHENTICATION_FAILED, whyEnded(by));
     }
 
     private String whyEnded(Shown by) {
@@ -163,7 +164,10 @@ public final class CallerAccess {
                         + " has expired or was revoked: authenticate again";
     }
 
-    /** Why the caller may not do that now, or null. */
+    /**
+     * Returns a rejection if the caller is not currently authorized for the operation, or else
+     * null.
+     */
     public @Nullable Rejected objection(Operation operation, ResourceKind kind, String name) {
         Rejected over = end();
         if (over != null) {
@@ -197,48 +201,52 @@ public final class CallerAccess {
         return rights.hasExpired(shown.credential());
     }
 
-    /** As {@link #objection}, for the cluster itself. */
+    /** As {@link #objection}, for the cluster resource. */
     public @Nullable Rejected objectionOnCluster(Operation operation) {
         return objection(operation, ResourceKind.CLUSTER, ResourceKind.CLUSTER_NAME);
     }
 
-    /** Why the caller may not write a record with that key now, beside the right to write. */
+    /**
+     * Returns a rejection if the token's key or rate restriction forbids the record, or else null.
+     * Does not check the Write permission.
+     */
     public @Nullable Rejected objectionToRecord(byte @Nullable [] key) {
         TokenScope scope = shown.scope();
         return scope == null ? null : rights.objection(scope, key);
     }
 
     /**
-     * Why the caller may not access records with that key, apart from its topic's ACLs, or null.
+     * Returns a rejection if the token does not allow that key, or else null. Does not check the
+     * topic's ACLs.
      */
     public @Nullable Rejected objectionToKey(byte[] key) {
         TokenScope scope = shown.scope();
         return scope == null || scope.hasKey(key) ? null : Refusals.ofKey(scope, "accesses");
     }
 
-    /** Whether there is a limit to what the caller may use of it. */
+    /** Whether that quota applies to the caller. */
     public boolean hasQuota(QuotaKey key) {
         return rights.hasQuotas()
                 && rights.hasQuota(shown.caller().principal(), shown.clientId(), key);
     }
 
-    /** Why the caller has to wait, or null. */
+    /** Returns a rejection if the caller is throttled, or else null. */
     public @Nullable Rejected overQuota(QuotaKey key) {
         long waitMs = waitMs(key);
         return waitMs == 0 ? null : Refusals.overQuota(shown, key, waitMs);
     }
 
-    /** For how long the caller has to wait; 0 when it has not used its quota up. */
+    /** How long the caller is throttled; 0 if it is within its quota. */
     public long waitMs(QuotaKey key) {
         return rights.use(shown.caller().principal(), shown.clientId(), key, 0);
     }
 
-    /** Counts what the caller has used. */
+    /** Records usage against the quota. */
     public void uses(QuotaKey key, long amount) {
         rights.use(shown.caller().principal(), shown.clientId(), key, amount);
     }
 
-    /** Whether the caller is a client that was not asked. */
+    /** Whether the caller is the anonymous user. */
     static boolean isAnonymous(Shown by) {
         return by.caller().principal().equals(Principal.ANONYMOUS);
     }

@@ -2,10 +2,10 @@ package io.taffrail.gateway.access;
 
 import org.jspecify.annotations.Nullable;
 
-/** By these, another gateway knows whose request this one passes on to it. */
+/** Creates tokens that identify the caller of a request that is forwarded to another gateway. */
 @FunctionalInterface
 public interface CallerProofs {
 
-    /** A token for one request; null when the client's own credentials have to do. */
+    /** A token for one request; null if the client's own credentials must be forwarded. */
     @Nullable String of(CallerAccess caller);
 }

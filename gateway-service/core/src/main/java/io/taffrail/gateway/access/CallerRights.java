@@ -18,15 +18,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each caller may do as the rules are now. Answers are remembered until the rules change,
- * since an HTTP client sends many requests and each one asks.
+ * Evaluates each caller's permissions under the current rules. Results are cached until the rules
+ * change, since an HTTP client sends many requests and each one is checked.
  */
 public final class CallerRights {
 
-    /** Of more callers, the others are judged anew each time. */
+    /** Callers beyond this number are not cached. */
     private static final int REMEMBERED_MAX = 10_000;
 
-    /** Kafka measures a rate over so many seconds. */
+    /** Kafka measures a rate over this many seconds. */
     private static final int QUOTA_WINDOW_S = 10;
 
     private final ClientQuotas quotas;
@@ -35,7 +35,7 @@ public final class CallerRights {
     private final Clock clock;
     private volatile Judged judged;
 
-    /** What follows from one set of rules. */
+    /** The cached permissions for one set of rules. */
     private record Judged(AccessRules rules, ConcurrentHashMap<Caller, Access> byCaller) {
         Judged(AccessRules rules) {
             this(rules, new ConcurrentHashMap<>());
@@ -43,7 +43,7 @@ public final class CallerRights {
     }
 
     /**
-     * @param users the cluster's users as this node knows them now
+     * @param users this node's current view of the cluster's users
      */
     public CallerRights(Supplier<AccessRules> rules, Supplier<AccessImage> users, Clock clock) {
         this.rules = rules;
@@ -53,19 +53,19 @@ public final class CallerRights {
         this.judged = new Judged(rules.get());
     }
 
-    /** For a caller that no one asks who it is. */
+    /** For a caller that does not have to authenticate. */
     public CallerAccess anonymous(String host) {
         return of(Caller.anonymous(host), Credential.LASTING, null);
     }
 
     /**
-     * @param scope null unless the credential is good for some records only
+     * @param scope null unless the credential is restricted to some records
      */
     public CallerAccess of(Caller caller, Credential credential, @Nullable TokenScope scope) {
         return new CallerAccess(this, new Shown(caller, "", credential, scope));
     }
 
-    /** As this node has them now. */
+    /** This node's current rules. */
     public AccessRules rules() {
         return rules.get();
     }
@@ -96,7 +96,7 @@ public final class CallerRights {
         return users.get().limit(user.name(), clientId, key) != null;
     }
 
-    /** Counts the amount, and returns for how many milliseconds the user has to wait. */
+    /** Records the amount, and returns how many milliseconds the user must wait. */
     long use(Principal user, String clientId, QuotaKey key, long amount) {
         QuotaLimit limit = users.get().limit(user.name(), clientId, key);
         return limit == null
@@ -109,7 +109,10 @@ public final class CallerRights {
                         clock.nanoTime() / 1_000_000);
     }
 
-    /** Why a record with that key may not be written with such a token now, or null. */
+    /**
+     * Returns a rejection if the token does not currently allow writing a record with that key, or
+     * else null.
+     */
     @Nullable Rejected objection(TokenScope scope, byte @Nullable [] key) {
         if (!scope.hasKey(key)) {
             return Refusals.ofKey(scope, "writes");

@@ -5,7 +5,10 @@ import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.Origin;
 import org.jspecify.annotations.Nullable;
 
-/** What a caller has authenticated with. It can end while a stream or a socket is open. */
+/**
+ * What a caller has authenticated with. It can expire or be revoked while a stream or a socket is
+ * open.
+ */
 public final class Credential {
 
     /** Nothing was sent where authentication is required. */
@@ -18,11 +21,12 @@ public final class Credential {
     private final Origin origin;
     private final long expiresMs;
 
-    // Streams check before each round, and a password's fingerprint takes a hash.
+    // Caches the last check, because streams check before each round and a password's fingerprint
+    // requires a hash.
     private volatile @Nullable AccessImage checkedWith;
 
     /**
-     * @param origin revoking it ends this credential and all that are derived from it
+     * @param origin revoking it invalidates this credential and all that are derived from it
      */
     public Credential(String user, Origin origin, long expiresMs) {
         this.user = user;

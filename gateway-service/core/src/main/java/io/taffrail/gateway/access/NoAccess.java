@@ -5,7 +5,7 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 
-/** The access of a user who has not signed in and must. */
+/** The access of an unauthenticated caller where authentication is required. */
 record NoAccess(Caller caller) implements Access {
 
     @Override

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to read some topics, alone or as a member of a group. A stream asks before each of its
- * rounds, so the answer is remembered as long as the rules stay the same.
+ * The permission to read some topics, alone or as a member of a group. A stream checks it before
+ * each round, so the result is cached while the rules are unchanged.
  */
 public final class ReadRight {
 
@@ -20,7 +20,7 @@ public final class ReadRight {
     private volatile @Nullable Access allowedBy;
 
     /**
-     * @param group whose offsets are read and committed; null for a reader without one
+     * @param group the group whose offsets are read and committed; null for a reader without one
      */
     public ReadRight(CallerAccess caller, List<String> topics, @Nullable String group) {
         this.caller = caller;
@@ -32,17 +32,17 @@ public final class ReadRight {
         return topics;
     }
 
-    /** What the reader's token is good for; null for all records of the topics. */
+    /** The scope of the reader's token; null for all records of the topics. */
     public @Nullable TokenScope scope() {
         return caller.scope();
     }
 
-    /** Why the reader has to wait before it begins, or null. */
+    /** Returns a rejection if the reader is throttled, or else null. */
     public @Nullable Rejected overQuota() {
         return caller.overQuota(QuotaKey.CONSUMER_BYTE_RATE);
     }
 
-    /** Counts what the reader was sent. */
+    /** Records the bytes sent to the reader against its quota. */
     public void hasRead(long bytes) {
         caller.uses(QuotaKey.CONSUMER_BYTE_RATE, bytes);
     }
@@ -52,7 +52,7 @@ public final class ReadRight {
         return objection() != null && !caller.hasExpired();
     }
 
-    /** Why the topics may not be read now, or null. */
+    /** Returns a rejection if the topics may not currently be read, or else null. */
     public @Nullable Rejected objection() {
         Access now = caller.now();
         if (now == allowedBy) {

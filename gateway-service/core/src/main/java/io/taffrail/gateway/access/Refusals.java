@@ -5,9 +5,9 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 
-/** What callers are told who may not do something, or not yet. */
+/** The errors for callers that are unauthorized or throttled. */
 final class Refusals {
 
     private static final long MS_PER_S = 1_000;
@@ -18,7 +18,7 @@ final class Refusals {
         String what = kind == ResourceKind.CLUSTER ? "the cluster" : inWords(kind) + " " + name;
         if (CallerAccess.isAnonymous(by)) {
             return new Rejected(
-                    Rejection.SASL_AUTHENTICATION_FAILED,
+                    ErrorCode.SASL_AUTHENTICATION_FAILED,
                     "permission is required to "
                             + operation
                             + " "
@@ -27,10 +27,10 @@ final class Refusals {
         }
         return new Rejected(
                 switch (kind) {
-                    case TOPIC -> Rejection.TOPIC_AUTHORIZATION_FAILED;
-                    case GROUP -> Rejection.GROUP_AUTHORIZATION_FAILED;
+                    case TOPIC -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+                    case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
                     case CLUSTER, TRANSACTIONAL_ID, DELEGATION_TOKEN, USER ->
-                            Rejection.CLUSTER_AUTHORIZATION_FAILED;
+                            ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
                 },
                 by.scope() == null
                         ? "%s is not authorized to %s %s: add an ACL that allows it"
@@ -52,7 +52,7 @@ final class Refusals {
 
     static Rejected overQuota(Shown by, QuotaKey key, long waitMs) {
         return new Rejected(
-                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "%s has exceeded its %s: retry in %d s"
                         .formatted(
                                 by.caller().principal(),
@@ -62,18 +62,18 @@ final class Refusals {
     }
 
     /**
-     * @param does reads or writes
+     * @param does the verb for the message, such as "writes"
      */
     static Rejected ofKey(TokenScope scope, String does) {
         return new Rejected(
-                Rejection.TOPIC_AUTHORIZATION_FAILED,
+                ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                 "this token %s only records whose key %s %s"
                         .formatted(does, scope.isPrefix() ? "starts with" : "is", scope.key()));
     }
 
     static Rejected tooFast(TokenScope scope, long waitMs) {
         return new Rejected(
-                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "this token is limited to %d records per second: retry in %d s"
                         .formatted(scope.recordsPerS(), Math.ceilDiv(waitMs, MS_PER_S)),
                 waitMs);

@@ -5,7 +5,7 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 
-/** What a token allows, as long as its maker may do it too. */
+/** The permissions of a token, limited to those that its creator currently has. */
 record ScopedAccess(Access ofMaker, TokenScope scope) implements Access {
 
     @Override

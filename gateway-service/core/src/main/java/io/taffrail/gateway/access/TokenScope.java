@@ -8,13 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a token for a page in a browser is good for, within what its maker may do.
- *
- * @param id of the token
+ * The scope of a browser token, within its creator's permissions.
+ * @param id the token's id
  * @param operations READ, WRITE or both
- * @param key the key of all records that it reads and writes, or how they begin; null for any key
- * @param isPrefix whether keys need only begin so
- * @param recordsPerS how many records it writes in a second; 0 for any number
+ * @param key the key or key prefix of all records that it reads and writes; null for any key
+ * @param isPrefix whether the key is a prefix
+ * @param recordsPerS how many records it may write per second; 0 for no limit
  */
 public record TokenScope(
         String id,
@@ -47,7 +46,7 @@ public record TokenScope(
                 : Arrays.equals(recordKey, own);
     }
 
-    /** Whether it is for the same records, so that one token can follow the other. */
+    /** Whether it covers the same records, so that one token can replace the other. */
     boolean isLike(TokenScope other) {
         return topic.equals(other.topic)
                 && operations.equals(other.operations)

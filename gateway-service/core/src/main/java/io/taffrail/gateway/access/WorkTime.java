@@ -8,16 +8,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Counts the time that threads work for callers with a {@code request_percentage}. Each request has
- * a thread of its own, which mostly waits for the cluster or for the client, and a thread that
- * waits costs the others nothing. So nothing is measured in the request itself: a timer looks again
- * and again which of the threads are at work. Any thread may begin; the timer's loop looks.
+ * Measures the thread time used by callers that have a {@code request_percentage} quota. Each
+ * request has its own thread, which mostly waits for the cluster or the client, and a waiting
+ * thread costs other callers nothing. So the request itself is not timed: a timer periodically
+ * samples which threads are running. Any thread may register; sampling runs on the timer's loop.
  */
 public final class WorkTime {
 
     private static final long LOOK_MS = 10;
 
-    /** Requests that follow each other must not all begin with the timer, or it misses them. */
+    /**
+     * Keeps the timer running between requests. If each request restarted it, it would miss them.
+     */
     private static final int IDLE_LOOKS_MAX = 100;
 
     /** A quota of 100 is all the time of one thread. */
@@ -35,13 +37,13 @@ public final class WorkTime {
         this.clock = clock;
     }
 
-    /** This thread works for the caller from now on. */
+    /** Attributes this thread's time to the caller. */
     public void begin(CallerAccess caller) {
         answering.put(Thread.currentThread(), caller);
         startLooking();
     }
 
-    /** This thread has answered. */
+    /** This thread has sent its response. */
     public void end() {
         answering.remove(Thread.currentThread());
     }

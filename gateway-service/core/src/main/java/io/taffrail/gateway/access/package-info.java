@@ -1,6 +1,6 @@
 /**
- * Whose request it is, and what that caller may do while its streams and sockets are open. Any
- * thread may ask.
+ * The caller of a request, and that caller's permissions while its streams and sockets are open.
+ * Any thread may call.
  */
 @NullMarked
 package io.taffrail.gateway.access;

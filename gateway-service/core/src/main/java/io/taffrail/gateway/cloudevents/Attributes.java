@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The attributes of one event, each checked when it is read (CloudEvents 1.0.2, section 3). An
- * invalid event is refused here, because its readers could not refuse it once it is stored.
+ * The attributes of one event, each validated when it is read (CloudEvents 1.0.2, section 3). An
+ * invalid event is rejected here, because its readers cannot reject it once it is stored.
  */
 final class Attributes {
 
@@ -21,7 +21,7 @@ final class Attributes {
 
     private static final String[] REQUIRED = {"specversion", "id", "source", "type"};
 
-    /** A type and a subtype of RFC 2045's tokens, and whatever parameters. */
+    /** A type and a subtype made of RFC 2045 tokens, with any parameters. */
     private static final Pattern MEDIA_TYPE =
             Pattern.compile("[\\w!#$&^.+*'`|~%-]+/[\\w!#$&^.+*'`|~%-]+\\s*(;.*)?");
 
@@ -54,7 +54,7 @@ final class Attributes {
         values.put(name, value);
     }
 
-    /** All of them, in the order in which they came. */
+    /** Checks the required attributes, and returns all attributes in their original order. */
     Map<String, String> complete() throws BadEvent {
         for (String name : REQUIRED) {
             if (!values.containsKey(name)) {

@@ -8,7 +8,7 @@ public final class BadEvent extends Exception {
         super(message, null, false, false);
     }
 
-    /** The same fault, of one event of a batch. */
+    /** The same error, for one event of a batch. */
     BadEvent ofEvent(int index) {
         return new BadEvent("event " + index + ": " + getMessage());
     }

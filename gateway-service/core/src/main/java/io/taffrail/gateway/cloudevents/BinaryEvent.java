@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event in binary mode: its data is the body, and its attributes are headers. {@code ce-id} of
- * HTTP is {@code ce_id} of a record, and the Content-Type is the data's.
+ * An event in binary mode: its data is the body, and its attributes are headers. The HTTP header
+ * {@code ce-id} becomes the record header {@code ce_id}, and Content-Type is the type of the data.
  */
 public final class BinaryEvent {
 
-    /** Of an HTTP header, in lower case. */
+    /** The prefix of an HTTP header, in lower case. */
     public static final String HTTP_PREFIX = "ce-";
 
     static final String RECORD_PREFIX = "ce_";
@@ -21,10 +21,10 @@ public final class BinaryEvent {
     private BinaryEvent() {}
 
     /**
-     * @param headers a name without its prefix, in lower case, and the value as the container gives
-     *     it: one character for each byte
-     * @param contentType of the body, or null
-     * @param body null when there is none
+     * @param headers lower-case names without the prefix, and values as the container returns them:
+     * one character for each byte
+     * @param contentType the type of the body, or null
+     * @param body null if there is none
      */
     public static ReceivedEvent read(
             List<Map.Entry<String, String>> headers,

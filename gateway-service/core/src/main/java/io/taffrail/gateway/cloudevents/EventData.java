@@ -22,10 +22,9 @@ final class EventData {
 
     /**
      * Appends {@code datacontenttype} and {@code data} or {@code data_base64}, each after a comma.
-     *
      * @param value null for an event without data
-     * @param isTypeFound whether a missing type may be told from the bytes; an event that came
-     *     without one stays without
+     * @param isTypeFound whether a missing type may be inferred from the bytes; an event that was
+     * sent without one keeps none
      */
     static void append(
             JsonBytes out,
@@ -62,7 +61,7 @@ final class EventData {
         if (mayBeJson && JsonScanner.isJson(value, 0, value.length)) {
             return Form.JSON;
         }
-        // Without a type, a reader takes data for JSON: text is told only along with its type.
+        // Without a type, a reader assumes JSON, so text is written only together with its type.
         boolean mayBeText = contentType == null ? isTypeFound : isText(mediaType);
         return mayBeText && Utf8.isValid(value, 0, value.length) ? Form.TEXT : Form.BYTES;
     }

@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the records of one partition as events in the JSON format. What was stored as an event
- * comes out as that event. Any other record becomes one: its place in the log is its source and id,
- * which no other event has, its key the subject, and its time the time.
+ * Writes the records of one partition as events in the JSON format. A record that was stored as an
+ * event is returned as that event. Any other record is wrapped in one: its position in the log
+ * gives a unique source and id, its key is the subject, and its timestamp is the time.
  */
 public final class EventJson {
 
@@ -28,8 +28,8 @@ public final class EventJson {
     private final IsoTime time = new IsoTime();
 
     /**
-     * @param keys reads keys that have a schema
-     * @param values the same of values
+     * @param keys decodes keys that have a schema
+     * @param values decodes values that have a schema
      */
     public EventJson(String topic, int partition, DataDecoder keys, DataDecoder values) {
         this.keys = keys;
@@ -38,7 +38,7 @@ public final class EventJson {
         this.partition = partition;
     }
 
-    /** Appends the event of the reader's present record, on one line. */
+    /** Appends the event for the reader's current record, on one line. */
     public void write(BatchReader record, JsonBytes out) throws CorruptBatchException {
         StoredHeaders headers = StoredHeaders.of(record);
         ByteBuffer stored = record.value();
@@ -57,7 +57,7 @@ public final class EventJson {
         String contentType = headers.contentType();
         boolean isDecoded = shown != stored;
         if (isDecoded && contentType != null && !EventData.isJson(contentType)) {
-            // Its writer meant the bytes as they are stored.
+            // The producer's content type describes the stored bytes, not the decoded JSON.
             contentType = "application/json";
         }
         EventData.append(out, contentType, value, !headers.isBinary());

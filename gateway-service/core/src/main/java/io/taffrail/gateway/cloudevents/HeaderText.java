@@ -5,9 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The text of an attribute in an HTTP header (HTTP binding, section 3.1.3.2): quotes and their
- * backslashes first, then one round of percent-decoding. Bytes above ASCII, which the binding does
- * not allow, are taken as the UTF-8 that their sender meant.
+ * Decodes an attribute from an HTTP header (HTTP binding, section 3.1.3.2): first quotes and their
+ * backslashes, then one round of percent-decoding. Bytes above ASCII, which the binding does not
+ * allow, are accepted as UTF-8.
  */
 final class HeaderText {
 

@@ -7,19 +7,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event as it is to be stored.
- *
- * @param attributes by name, to choose a key by one
- * @param value the record's value: the event's data, or the whole event where it came as one
- *     document; null for an event without data
+ * An event in the form in which it will be stored.
+ * @param attributes by name, so that one can be used as the key
+ * @param value the record's value: the event's data, or the whole event if it was sent as one
+ * document; null for an event without data
  * @param headers the record's headers, as the Kafka binding names them
  */
 public record ReceivedEvent(
         Map<String, String> attributes, byte @Nullable [] value, List<RecordHeader> headers) {
 
     /**
-     * The key that an attribute gives (Kafka binding, section 3.1: as it is, if present); null if
-     * the event has no such attribute.
+     * The record key from an attribute, unmodified (Kafka binding, section 3.1); null if the event
+     * has no such attribute.
      */
     public byte @Nullable [] keyFrom(String attribute) {
         String key = attributes.get(attribute);

@@ -10,11 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a record's headers say about an event (Kafka binding, section 3). Any client may have
- * written them, so headers that cannot be attributes are ignored.
- *
- * @param contentType null when there is none
- * @param attributes by their names, without the prefix
+ * The event attributes in a record's headers (Kafka binding, section 3). Any client may have
+ * written them, so headers that are not valid attributes are ignored.
+ * @param contentType null if absent
+ * @param attributes by name, without the prefix
  */
 record StoredHeaders(@Nullable String contentType, Map<String, String> attributes) {
 
@@ -36,7 +35,7 @@ record StoredHeaders(@Nullable String contentType, Map<String, String> attribute
                 contentType[0] = value;
             } else if (name.startsWith(BinaryEvent.RECORD_PREFIX)) {
                 String attribute = name.substring(BinaryEvent.RECORD_PREFIX.length());
-                // The data's type stands in content-type, and data itself in the value.
+                // The data's type is in content-type, and the data itself is in the value.
                 boolean isOwn =
                         Attributes.isName(attribute)
                                 && !attribute.equals("data")
@@ -49,13 +48,13 @@ record StoredHeaders(@Nullable String contentType, Map<String, String> attribute
         return new StoredHeaders(contentType[0], attributes);
     }
 
-    /** Whether the value is said to be a whole event in JSON. */
+    /** Whether the content type declares the value to be a structured JSON event. */
     boolean isStructured() {
         return contentType != null
                 && EventData.mediaType(contentType).equals(StructuredEvent.MEDIA_TYPE);
     }
 
-    /** Whether the headers have all that an event must have. */
+    /** Whether the headers contain all required attributes. */
     boolean isBinary() {
         return attributes.containsKey("specversion")
                 && attributes.containsKey("id")

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event that is one JSON document, attributes and data together (JSON format 1.0.2). It is
- * checked, and then stored byte by byte as it was sent.
+ * An event in structured mode: one JSON document with attributes and data (JSON format 1.0.2). It
+ * is validated, and then stored exactly as it was sent.
  */
 public final class StructuredEvent {
 
@@ -26,7 +26,7 @@ public final class StructuredEvent {
         return read(body, 0, body.length, contentType);
     }
 
-    /** The same event in binary mode, whose value is the data alone. */
+    /** Converts the event to binary mode, in which the value is only the data. */
     public static ReceivedEvent dataOf(ReceivedEvent event) {
         byte @Nullable [] data = null;
         byte[] document = event.value();
@@ -45,7 +45,7 @@ public final class StructuredEvent {
         return BinaryEvent.of(event.attributes(), data);
     }
 
-    /** Whether stored bytes are an event; any client may have written them. */
+    /** Whether a stored value, which any client may have written, is a valid event. */
     static boolean isEvent(byte[] value) {
         try {
             return JsonObject.isObject(value, 0, value.length)
@@ -55,7 +55,7 @@ public final class StructuredEvent {
         }
     }
 
-    /** The elements of a batch, which may have none. */
+    /** The elements of a batch, which may be empty. */
     public static JsonArray batch(byte[] body) throws BadEvent {
         int start = JsonScanner.skipSpace(body, 0, body.length);
         boolean isArray =
@@ -69,13 +69,13 @@ public final class StructuredEvent {
     }
 
     /**
-     * One element of a batch.
-     *
-     * @param index its number, from 0
+     * Reads one element of a batch.
+     * @param index its zero-based index
      */
     public static ReceivedEvent read(byte[] body, int from, int to, int index) throws BadEvent {
         try {
-            // What the Kafka binding stores is single events, so each gets their media type.
+            // The Kafka binding stores single events, so each gets the media type of a single
+            // event.
             return read(body, from, to, MEDIA_TYPE + "; charset=UTF-8");
         } catch (BadEvent e) {
             throw e.ofEvent(index);
@@ -94,7 +94,10 @@ public final class StructuredEvent {
                 List.of(ReceivedEvent.header(BinaryEvent.CONTENT_TYPE, contentType)));
     }
 
-    /** Says where the text stops to be JSON, or that the JSON is not of the expected kind. */
+    /**
+     * An error with the position of the invalid JSON, or with the given message if the JSON is
+     * valid.
+     */
     private static BadEvent no(String otherKind, byte[] bytes, int from, int to) {
         JsonFault fault = JsonFault.of(bytes, from, to);
         return new BadEvent(fault == null ? otherKind : "invalid JSON at " + fault);
@@ -130,7 +133,7 @@ public final class StructuredEvent {
         }
     }
 
-    /** An attribute's canonical text: strings, booleans and whole numbers of 32 bits have one. */
+    /** An attribute's canonical text. Only strings, booleans and 32-bit integers have one. */
     private static String value(JsonObject member) throws BadEvent {
         String text = member.text();
         boolean isCore =

@@ -8,9 +8,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a text that is in the bytes of every record with that text, unless its letters are
- * written in an unusual way. Whole batches without it are passed over. The search is Horspool's,
- * which looks at few of the bytes. Immutable.
+ * A substring of a search text that appears literally in every matching record, unless its
+ * characters are escaped or are non-ASCII case variants. Batches without it are skipped. Uses
+ * Horspool's algorithm, which examines few of the bytes. Immutable.
  */
 final class Anchor {
 
@@ -20,10 +20,10 @@ final class Anchor {
 
     private static final int ASCII_END = 0x80;
 
-    /** A backslash, u and four digits. */
+    /** A backslash, u and four hex digits. */
     private static final int ESCAPE_BYTES = 6;
 
-    /** The letters outside of ASCII that are a case of i, s or k. */
+    /** The non-ASCII letters that are case variants of i, s or k. */
     private static final String STRANGE_CASES = "\u0130\u0131\u017f\u212a";
 
     private final byte[] text;
@@ -58,7 +58,7 @@ final class Anchor {
         hasStrangeCases = isAnyCase && (letters['i'] || letters['s'] || letters['k']);
     }
 
-    /** The anchor of a text, or null when the text has none. */
+    /** The anchor of a text, or null if it has none. */
     static @Nullable Anchor of(String text, boolean isAnyCase) {
         String known = isAnyCase ? text.toLowerCase(Locale.ROOT) : text;
         String longest = "";
@@ -77,7 +77,7 @@ final class Anchor {
         return c >= ' ' && c < 0x7f && !hasShortEscape;
     }
 
-    /** False when it surely is not there, however its letters are written. */
+    /** False only if the anchor is certainly absent, in any spelling. */
     boolean mayBeIn(byte[] bytes, int from, int to) {
         return isIn(bytes, from, to) || mayBeUnusual(bytes, from, to);
     }
@@ -109,8 +109,8 @@ final class Anchor {
     }
 
     /**
-     * Whether one of its letters is there as an escape such as <code>&#92;u003c</code>, or as a
-     * letter outside of ASCII that is a case of it.
+     * Whether one of its characters appears as an escape such as <code>&#92;u003c</code>, or as a
+     * non-ASCII case variant.
      */
     private boolean mayBeUnusual(byte[] bytes, int from, int to) {
         ByteBuffer longs = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -124,14 +124,17 @@ final class Anchor {
         return false;
     }
 
-    /** The next backslash or, if these matter, letter outside of ASCII; eight bytes at a time. */
+    /**
+     * Finds the next backslash or, if case variants matter, non-ASCII byte. Scans eight bytes at a
+     * time.
+     */
     private int unusual(ByteBuffer longs, int from, int to) {
         long highBits = hasStrangeCases ? HIGH_BITS : 0;
         int at = from;
         while (at + Long.BYTES <= to) {
             long eight = longs.getLong(at);
             long differences = eight ^ BACKSLASHES;
-            // Marks the bytes without a difference; behind one of these it may mark others too.
+            // Marks the zero bytes. Bytes after the first zero may be marked falsely.
             long equals = (differences - ONES) & ~differences & HIGH_BITS;
             long found = equals | (eight & highBits);
             if (found != 0) {
@@ -155,7 +158,7 @@ final class Anchor {
         }
         int code = 0;
         for (int i = 2; i < ESCAPE_BYTES; i++) {
-            // Stays negative after something that is no digit.
+            // Stays negative after an invalid digit.
             code = 16 * code | Character.digit(bytes[backslash + i], 16);
         }
         return code < ASCII_END
@@ -163,7 +166,7 @@ final class Anchor {
                 : hasStrangeCases && STRANGE_CASES.indexOf(code) >= 0;
     }
 
-    /** By its first two bytes. */
+    /** Checks only the first two bytes. */
     private static boolean isStrangeCase(byte[] bytes, int at, int to) {
         int second = at + 1 < to ? bytes[at + 1] & 0xff : 0;
         return switch (bytes[at] & 0xff) {

@@ -1,26 +1,30 @@
 package io.taffrail.gateway.filter;
 
-/** One thing that must hold of a record. Equal conditions are equal objects. */
+/** A condition that a record must meet. Equal conditions are equal objects. */
 public sealed interface Condition {
 
-    /** The key is exactly this text, or this whole number. */
+    /** The key is exactly this text, or this integer. */
     record KeyIs(String key) implements Condition {}
 
-    /** The key is exactly this text, and not a number that is spelled the same. */
+    /** The key is exactly this text. A binary number with the same digits does not match. */
     record KeyIsText(String key) implements Condition {}
 
     /** The key begins with this text. */
     record KeyStartsWith(String prefix) implements Condition {}
 
-    /** Some header of this name has this text. */
+    /** A header with this name has this value. */
     record HeaderIs(String name, String value) implements Condition {}
 
-    /** The value is JSON, and what stands at the pointer compares so with the operand. */
+    /**
+     * The value is JSON, and the element at the pointer satisfies the comparison with the operand.
+     */
     record ValueAt(JsonPointer pointer, Operator operator, String operand) implements Condition {}
 
-    /** The operand as it is written, or without the quotes, spaces or second = around it. */
+    /**
+     * Matches the operand either literally, or without its surrounding quotes, spaces or extra =.
+     */
     record Either(Condition literal, Condition meant) implements Condition {}
 
-    /** This text stands in the key, the value or a header, whatever the case of its letters. */
+    /** The key, the value or a header contains this text, ignoring case. */
     record HasText(String text) implements Condition {}
 }

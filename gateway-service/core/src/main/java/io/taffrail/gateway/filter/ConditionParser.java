@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a condition. A text without a name and an operator is one to look for. What looks like a
- * condition and is none is refused with what the user probably meant.
+ * Parses a condition. Input without a name and an operator is search text. Input that resembles a
+ * condition but is invalid is rejected with a suggestion.
  */
 public final class ConditionParser {
 
@@ -23,10 +23,10 @@ public final class ConditionParser {
     private static final String KEY_PREFIX = "key_prefix";
     private static final String HEADER = "header.";
 
-    /** One word, as the names of fields are. */
+    /** A single word that could be a field name. */
     private static final Pattern WORD = Pattern.compile("\\.?[\\p{L}_$][\\p{L}\\p{N}_.$\\[\\]-]*");
 
-    /** An operator that was written the wrong way round or twice, and a number. */
+    /** The remainder of a reversed or doubled operator, followed by a number. */
     private static final Pattern STRAY_SIGN = Pattern.compile("([<>=])\\s*([+-]?\\d.*)");
 
     /** A second condition in the same text. */
@@ -37,8 +37,8 @@ public final class ConditionParser {
     private ConditionParser() {}
 
     /**
-     * @param parameter the name by which the user passed the text
-     * @throws IllegalArgumentException naming the text, and what can be written in its place
+     * @param parameter the name of the parameter that contained the text
+     * @throws IllegalArgumentException with the text and a suggested correction
      */
     public static Condition parse(String parameter, String text) {
         Condition condition = conditionOrNull(text);
@@ -98,7 +98,7 @@ public final class ConditionParser {
         return isMeantAsCondition ? null : new HasText(text);
     }
 
-    /** Keys and headers can contain quotes and spaces, so both readings match. */
+    /** Keys and headers can contain quotes and spaces, so both interpretations match. */
     private static Condition either(
             Function<String, Condition> literal,
             String operand,
@@ -131,7 +131,7 @@ public final class ConditionParser {
         if (hasSpacesAround || STRAY_SIGN.matcher(operand).matches()) {
             return null;
         }
-        // As in the text /orders/<id>, where nothing is compared.
+        // For example /orders/<id>, which is not a comparison.
         boolean hasNoBound = operand.matches("|.*[<>].*");
         if (isComparison && expression.operator() != Operator.NOT_EQUAL && hasNoBound) {
             return null;
@@ -192,7 +192,7 @@ public final class ConditionParser {
         return isNoAdvice ? "use " + quoted : "use " + meant + ", or " + quoted;
     }
 
-    /** The condition that was probably meant, or null. */
+    /** The condition that the user probably intended, or null. */
     private static @Nullable String meant(Expression expression) {
         String name = expression.name();
         var stray = STRAY_SIGN.matcher(expression.operand());
@@ -222,7 +222,7 @@ public final class ConditionParser {
                     .toString();
         }
         String pointer = name.startsWith("/") ? name : pointerOf(name);
-        // A tilde begins an escape, and is written as one itself.
+        // A tilde starts an escape, so a literal one must be escaped.
         likely = likely.with(pointer.replaceAll("~(?![01])", "~0"), likely.operator());
         return likely.operand().isEmpty() ? likely + "100" : likely.toString();
     }

@@ -6,15 +6,15 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that is compared digit by digit, since a double would take 9007199254740993 for its
- * neighbour. Immutable.
+ * A number that is compared exactly, because a double cannot distinguish 9007199254740993 from
+ * 9007199254740992. Immutable.
  */
 final class ExactNumber {
 
-    /** How many digits surely fit into a long. */
+    /** The number of digits that always fit into a long. */
     private static final int LONG_DIGITS = 18;
 
-    /** Longer ones are no quantities, and take long to read. */
+    /** Longer numbers are not real quantities, and are slow to parse. */
     private static final int LENGTH_MAX = 1_000;
 
     private final BigDecimal value;
@@ -27,14 +27,16 @@ final class ExactNumber {
         this.asLong = isLong ? integer(text, 0, text.length) : 0;
     }
 
-    /** The number, or null when the text is none. */
+    /** Returns null if the text is not a number. */
     static @Nullable ExactNumber parse(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         BigDecimal value = decimal(bytes, 0, bytes.length);
         return value == null ? null : new ExactNumber(value, bytes);
     }
 
-    /** How the number in this range compares with this one; null when the range has none. */
+    /**
+     * Compares the number in the range with this one. Returns null if the range is not a number.
+     */
     @Nullable Integer order(byte[] bytes, int from, int to) {
         if (isLong && isShortInteger(bytes, from, to)) {
             return Long.compare(integer(bytes, from, to), asLong);
@@ -55,7 +57,7 @@ final class ExactNumber {
         try {
             return new BigDecimal(new String(bytes, from, to - from, StandardCharsets.US_ASCII));
         } catch (NumberFormatException e) {
-            // Its exponent is beyond all bounds.
+            // The exponent is out of range.
             return null;
         }
     }

@@ -3,17 +3,16 @@ package io.taffrail.gateway.filter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition as users write it, cut at its operator.
- *
- * @param name what stands before the operator
- * @param operand what stands behind it
+ * The text of a condition, split at its operator.
+ * @param name the text before the operator
+ * @param operand the text after it
  */
 record Expression(String name, Operator operator, String operand) {
 
     /**
-     * Cuts at the first {@code =} with the sign before it, or at the first {@code <} or {@code >}
-     * of a text without {@code =}. So the name of a member may have these signs when {@code =}
-     * follows. Null when the text has no operator.
+     * Splits at the first {@code =}, including a preceding operator character, or at the first
+     * {@code <} or {@code >} if there is no {@code =}. A field name may therefore contain these
+     * characters if {@code =} follows. Returns null if the text has no operator.
      */
     static @Nullable Expression cut(String text) {
         int equals = text.indexOf('=');
@@ -45,7 +44,7 @@ record Expression(String name, Operator operator, String operand) {
         return new Expression(otherName, otherOperator, operand);
     }
 
-    /** The same without blanks around the operator. */
+    /** A copy without spaces around the operator. */
     Expression stripped() {
         return new Expression(name.strip(), operator, operand.strip());
     }

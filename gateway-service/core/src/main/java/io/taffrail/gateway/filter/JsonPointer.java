@@ -9,24 +9,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pointer into JSON (RFC 6901). It finds its value in the bytes of a document, without a tree and
- * without strings.
+ * A JSON pointer (RFC 6901). It finds its value directly in a document's bytes, without building a
+ * tree or strings.
  */
 public record JsonPointer(List<String> steps) {
 
     static final int NOT_THERE = -1;
 
-    /** A tilde is always half of an escape. */
+    /** A tilde must be part of an escape. */
     private static final Pattern POINTER = Pattern.compile("/(?:[^~]++|~[01])*+");
 
-    /** An index as RFC 6901 has it; no array of a record has more than nine digits of elements. */
+    /** An RFC 6901 array index. Nine digits are enough for any array in a record. */
     private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,8}");
 
     public JsonPointer {
         steps = List.copyOf(steps);
     }
 
-    /** The pointer, or null when the text is none. */
+    /** Returns null if the text is not a valid pointer. */
     static @Nullable JsonPointer parse(String text) {
         if (!POINTER.matcher(text).matches()) {
             return null;
@@ -37,7 +37,7 @@ public record JsonPointer(List<String> steps) {
                         .toList());
     }
 
-    /** The last step that must be the name of a member, or an empty text. */
+    /** The last step that can only be a field name, or an empty string. */
     String memberName() {
         return steps.reversed().stream()
                 .filter(step -> !INDEX.matcher(step).matches() && !step.equals("-"))
@@ -45,12 +45,12 @@ public record JsonPointer(List<String> steps) {
                 .orElse("");
     }
 
-    /** Finds the same value in many documents. */
+    /** A reusable finder for this pointer. */
     Finder finder() {
         return new Finder(steps);
     }
 
-    /** The steps as bytes and numbers. Immutable. */
+    /** The steps, converted to bytes and indexes. Immutable. */
     static final class Finder {
         private final byte[][] names;
         private final int[] indexes;
@@ -66,9 +66,8 @@ public record JsonPointer(List<String> steps) {
         }
 
         /**
-         * Where the value begins, or {@link #NOT_THERE}.
-         *
-         * @param json valid JSON between these bounds
+         * The start of the value, or {@link #NOT_THERE}.
+         * @param json valid JSON in the given range
          */
         int find(byte[] json, int from, int to) {
             int at = JsonScanner.skipSpace(json, from, to);
@@ -108,7 +107,7 @@ public record JsonPointer(List<String> steps) {
             return NOT_THERE;
         }
 
-        /** The next member or element, or the bracket that closes them all. */
+        /** The position of the next field or element, or of the closing bracket. */
         private static int behindComma(byte[] json, int end, int to) {
             int at = JsonScanner.skipSpace(json, end, to);
             return json[at] == ',' ? JsonScanner.skipSpace(json, at + 1, to) : at;

@@ -13,14 +13,14 @@ public final class KeyBytes {
 
     private KeyBytes() {}
 
-    /** As text; a whole number also as Kafka's serializers of int and long write it. */
+    /** The key as text and, if it is an integer, as written by Kafka's int and long serializers. */
     public static List<byte[]> of(String key) {
         List<byte[]> all = new ArrayList<>(numbers(key));
         all.addFirst(key.getBytes(StandardCharsets.UTF_8));
         return all;
     }
 
-    /** A whole number as a long and, if it is in range, as an int; nothing for other keys. */
+    /** An integer key as a long and, if it is in range, as an int. Empty for other keys. */
     public static List<byte[]> numbers(String key) {
         return isLong(key)
                 ? Stream.of(DataFormat.LONG, DataFormat.INT)

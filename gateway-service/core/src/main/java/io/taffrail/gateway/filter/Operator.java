@@ -1,6 +1,6 @@
 package io.taffrail.gateway.filter;
 
-/** How a value compares with the operand of a condition. */
+/** The comparison between a value and the operand of a condition. */
 public enum Operator {
     EQUAL("="),
     NOT_EQUAL("!="),
@@ -20,7 +20,7 @@ public enum Operator {
     }
 
     /**
-     * @param order of the value against the operand, as a comparator says it
+     * @param order the comparator result for the value and the operand
      */
     boolean holds(int order) {
         return switch (this) {

@@ -18,9 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Conditions that are prepared for many records: a look at the bytes of a whole batch, and at a
- * single record where these allow a match. Keys and values that have a schema are looked at as the
- * JSON that they stand for. For one thread at a time.
+ * Conditions compiled for matching many records. A batch's raw bytes are checked first, and its
+ * records only if a match is possible. Keys and values with a schema are matched as their decoded
+ * JSON. Not thread-safe.
  */
 public final class RecordMatcher {
 
@@ -36,16 +36,15 @@ public final class RecordMatcher {
         boolean holds(BatchReader record) throws CorruptBatchException;
     }
 
-    /** Looks at bytes where they lie. */
+    /** Tests a byte range in place. */
     @FunctionalInterface
     private interface BytesTest {
         boolean holds(byte[] bytes, int from, int to);
     }
 
     /**
-     * A record matches when it meets all conditions.
-     *
-     * @param schemas that the records may have
+     * A record matches if it meets all conditions.
+     * @param schemas the schemas that the records may use
      */
     public RecordMatcher(List<Condition> conditions, KnownSchemas schemas, String topic) {
         keys = DataDecoder.ofKeys(schemas, topic);
@@ -74,8 +73,8 @@ public final class RecordMatcher {
     }
 
     /**
-     * Whether the record has a schema, and so need not have the bytes of a text that is in it. All
-     * records of a batch are of one producer.
+     * Whether the record has a schema, in which case its bytes need not contain a matching text
+     * literally. All records of a batch come from the same producer.
      */
     public boolean isEncoded(BatchReader record) {
         ByteBuffer key = record.key();
@@ -97,7 +96,7 @@ public final class RecordMatcher {
         return true;
     }
 
-    /** Whether the reader's present record matches. */
+    /** Whether the reader's current record matches. */
     public boolean matches(BatchReader record) throws CorruptBatchException {
         for (RecordTest test : tests) {
             if (!test.holds(record)) {
@@ -107,10 +106,10 @@ public final class RecordMatcher {
         return true;
     }
 
-    /** What stands in every record that meets the condition. */
+    /** The texts that every matching record contains. */
     private static List<String> texts(Condition condition) {
         return switch (condition) {
-            // One of several forms, of which the others may lack it.
+            // The key has several encodings, and the binary ones do not contain the text.
             case KeyIs is when KeyBytes.of(is.key()).size() > 1 -> List.of();
             case KeyIs is -> List.of(is.key());
             case Condition.KeyIsText is -> List.of(is.key());
@@ -197,7 +196,7 @@ public final class RecordMatcher {
         };
     }
 
-    /** Looks closely only at bytes in which the text may be. */
+    /** Runs the test only on bytes that may contain the text. */
     private static BytesTest near(String text, boolean isAnyCase, BytesTest test) {
         Anchor anchor = Anchor.of(text, isAnyCase);
         return anchor == null

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Evaluates a condition on decoded values with the types of their schema. For one thread. */
+/** Evaluates a condition on decoded values, using the types of their schema. Not thread-safe. */
 final class SchemaValueTest {
 
     private static final int SCHEMAS_MAX = 64;
@@ -23,7 +23,7 @@ final class SchemaValueTest {
         this.condition = condition;
     }
 
-    /** The first reading of the condition that applies to the record decides. */
+    /** The first interpretation of the condition that applies to the record decides. */
     boolean holds(RecordCodec codec, ByteBuffer json) {
         if (bySchema.size() > SCHEMAS_MAX) {
             bySchema.clear();
@@ -45,7 +45,8 @@ final class SchemaValueTest {
                         .sorted(
                                 Comparator.<FieldQuery>comparingInt(query -> -query.path().size())
                                         .thenComparing(query -> query.kind() == Kind.TEXT));
-        // A typed reading does not apply to every value, such as NaN, so the text is the fallback.
+        // A typed interpretation does not apply to every value, such as NaN, so the text is the
+        // fallback.
         Stream<FieldQuery> asWritten =
                 Stream.concat(queries.stream().map(FieldQuery::path), Stream.of(steps))
                         .map(path -> new FieldQuery(path, condition.operand(), Kind.TEXT));

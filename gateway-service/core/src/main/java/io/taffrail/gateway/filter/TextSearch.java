@@ -1,9 +1,8 @@
 package io.taffrail.gateway.filter;
 
 /**
- * Looks for a text in bytes of UTF-8, whatever the case of its letters, as it stands there and with
- * JSON's escapes resolved. It reads one character after the other (Knuth, Morris and Pratt), so it
- * copies nothing. Immutable.
+ * Case-insensitive search for a text in UTF-8 bytes, both literally and with JSON escapes resolved.
+ * It reads one character at a time (Knuth-Morris-Pratt) and copies nothing. Immutable.
  */
 final class TextSearch {
 
@@ -13,7 +12,7 @@ final class TextSearch {
 
     private final int[] wanted;
 
-    /** How much of the text is still there when the next character is another. */
+    /** The failure function: the length of the prefix that still matches after a mismatch. */
     private final int[] shorter;
 
     TextSearch(String text) {
@@ -74,7 +73,7 @@ final class TextSearch {
         return wanted[left] == letter ? left + 1 : 0;
     }
 
-    /** The same for a letter in each of its cases, and for the two small sigmas. */
+    /** Folds the case of a letter. Both lowercase sigmas fold to the same value. */
     private static int anyCase(int letter) {
         if (letter < 0x80) {
             return letter >= 'A' && letter <= 'Z' ? letter + ('a' - 'A') : letter;
@@ -82,7 +81,7 @@ final class TextSearch {
         return Character.toLowerCase(Character.toUpperCase(letter));
     }
 
-    /** How many bytes the escape has that begins here; 0 when a backslash stands for itself. */
+    /** The length of the escape at this position, or 0 for a literal backslash. */
     private static int escapeLength(byte[] bytes, int at, int to) {
         if (!isUnicodeEscape(bytes, at, to)) {
             boolean isShort = at + 1 < to && "\"\\/bfnrt".indexOf(bytes[at + 1]) >= 0;
@@ -133,7 +132,7 @@ final class TextSearch {
         return (char) unit;
     }
 
-    /** The length of the character that begins here, or 0 when none does. */
+    /** The length of the UTF-8 sequence at this position, or 0 if it is invalid. */
     private static int lengthOf(byte[] bytes, int at, int to) {
         int lead = bytes[at] & 0xff;
         int length = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;

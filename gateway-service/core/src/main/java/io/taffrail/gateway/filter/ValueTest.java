@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what stands at a JSON pointer. {@code =} compares the text as it is written, apart from
- * zeros at the end of a number's fraction. The other operators compare numbers as numbers, and
- * strings as text. A schema can ask for a numeric comparison with every operator. Immutable.
+ * Compares the value at a JSON pointer. {@code =} compares the literal text, ignoring trailing
+ * zeros in a number's fraction. The other operators compare numbers numerically, and strings as
+ * text. A schema can require a numeric comparison for every operator. Immutable.
  */
 final class ValueTest {
 
@@ -114,7 +114,7 @@ final class ValueTest {
                 : text;
     }
 
-    /** Null when the two cannot be compared, as a number and a word cannot. */
+    /** Returns null if the two are not comparable, such as a number and a word. */
     private @Nullable Integer order(byte[] json, int start, int end) {
         if (number != null) {
             return numericOrder(json, start, end);
@@ -122,11 +122,11 @@ final class ValueTest {
         if (json[start] != '"') {
             return null;
         }
-        // The order of UTF-8 is that of its characters.
+        // UTF-8 byte order equals code point order.
         return Arrays.compareUnsigned(JsonText.contentOf(json, start, end), operand);
     }
 
-    /** A string may have a number too: many senders write 64-bit ids so. */
+    /** A string may also contain a number, because many producers write 64-bit ids as strings. */
     private @Nullable Integer numericOrder(byte[] json, int start, int end) {
         if (number == null) {
             return null;

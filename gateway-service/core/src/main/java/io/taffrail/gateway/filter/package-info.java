@@ -1,6 +1,6 @@
 /**
- * Conditions on records: how they are written, and which records meet them. Pure; any thread may
- * use them.
+ * Record filters: parses conditions and matches records against them. Pure, and usable on any
+ * thread.
  */
 @NullMarked
 package io.taffrail.gateway.filter;

@@ -3,7 +3,7 @@ package io.taffrail.gateway.json;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** How the bytes of a key or a value stand in JSON. */
+/** How the bytes of a key or value are represented in JSON. */
 public enum DataFormat {
     /** JSON if the bytes are JSON, else a string if they are text, else a base64 object. */
     AUTO,
@@ -14,11 +14,11 @@ public enum DataFormat {
     INT,
     /** A number in the eight bytes of Kafka's LongSerializer. */
     LONG,
-    /** A base64 string with nothing around it, as version 2 of the REST proxies has it. */
+    /** A bare base64 string, as in version 2 of the REST proxy API. */
     PLAIN_BASE64,
-    /** The stored bytes, and beside them the JSON that a schema makes of them. */
+    /** The stored bytes, together with the JSON that their schema decodes them to. */
     BASE64_AND_JSON,
-    /** What was written with a schema, as JSON in the form of Confluent's proxy. */
+    /** Data with a schema, as JSON in the format of Confluent's REST Proxy. */
     AVRO,
     JSONSCHEMA,
     PROTOBUF;
@@ -35,7 +35,10 @@ public enum DataFormat {
         return this == INT ? Integer.BYTES : Long.BYTES;
     }
 
-    /** The bytes of a decimal number in this format, or null if the text is no such number. */
+    /**
+     * Serializes a decimal number in this format. Returns null if the text is invalid or out of
+     * range.
+     */
     public byte @Nullable [] serialize(String number) {
         try {
             ByteBuffer bytes = ByteBuffer.allocate(numberBytes());
@@ -47,14 +50,14 @@ public enum DataFormat {
         }
     }
 
-    /** Why {@link #serialize} rejects that text. */
+    /** The error message for a text that {@link #serialize} rejects. */
     public String notANumber(String text) {
         return this == INT
                 ? text + " is not an int: use an integer from -2^31 to 2^31-1"
                 : text + " is not a long: use an integer from -2^63 to 2^63-1";
     }
 
-    /** The same with the JSON that a schema makes of stored bytes. */
+    /** The variant of this format that also includes the decoded JSON. */
     public DataFormat withJson() {
         return this == BASE64 ? BASE64_AND_JSON : this;
     }
@@ -64,7 +67,7 @@ public enum DataFormat {
         return this == AVRO || this == JSONSCHEMA || this == PROTOBUF;
     }
 
-    /** Whether data with a schema is shown as the JSON that it stands for. */
+    /** Whether data with a schema is decoded to JSON. */
     public boolean isDecoded() {
         return this == AUTO || this == JSON || this == BASE64_AND_JSON || needsSchema();
     }

@@ -6,14 +6,14 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 
 /**
- * Times as ISO 8601 in UTC with milliseconds, written without an object per record: all records of
- * one day share the text of their date.
+ * Formats times as ISO 8601 in UTC with milliseconds. It allocates nothing per record, because the
+ * date text is cached for each day.
  */
 public final class IsoTime {
 
     private static final long DAY_MS = 86_400_000L;
 
-    /** Unlike {@link Instant#toString}, it writes the milliseconds of whole seconds as well. */
+    /** Unlike {@link Instant#toString}, it always writes the milliseconds. */
     private static final DateTimeFormatter FORMAT =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
 

@@ -3,8 +3,8 @@ package io.taffrail.gateway.json;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The elements of one JSON array as places in the array of bytes. The bytes must have passed {@link
- * JsonScanner#isJson} as an array.
+ * A cursor over the elements of a JSON array, as positions in a byte array. The bytes must be an
+ * array that has passed {@link JsonScanner#isJson}.
  */
 public final class JsonArray {
 

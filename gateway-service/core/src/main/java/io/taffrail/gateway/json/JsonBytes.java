@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Writes JSON into one growing array. The caller places commas and braces; this escapes. */
+/**
+ * Writes JSON into a growing array. The caller writes commas and braces, and this class escapes
+ * strings.
+ */
 public final class JsonBytes {
 
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
@@ -52,7 +55,7 @@ public final class JsonBytes {
         bytes[at] = (byte) value;
     }
 
-    /** Closes a gap that was reserved and not needed, by moving all that follows it. */
+    /** Removes unused reserved bytes by shifting the rest. */
     public void remove(int at, int count) {
         System.arraycopy(bytes, at + count, bytes, at, size - at - count);
         size -= count;
@@ -75,7 +78,7 @@ public final class JsonBytes {
         return this;
     }
 
-    /** Text that needs no escape: punctuation, names that we chose, numbers. */
+    /** Writes text that needs no escaping, such as punctuation, fixed names and numbers. */
     public JsonBytes ascii(String text) {
         int length = text.length();
         ensure(length);
@@ -113,7 +116,7 @@ public final class JsonBytes {
         return string(utf8, 0, utf8.length);
     }
 
-    /** A JSON string of bytes that are valid UTF-8. */
+    /** Writes valid UTF-8 as a JSON string. */
     public JsonBytes string(byte[] utf8, int from, int to) {
         boolean isLarge = to - from > LARGE_BYTES;
         ensure(isLarge ? Math.toIntExact(stringBytes(utf8, from, to)) : to - from + 2);
@@ -167,8 +170,8 @@ public final class JsonBytes {
     }
 
     /**
-     * JSON text as it is, but on one line: between tokens a line feed means no more than a blank,
-     * and within a string it cannot stand.
+     * Copies JSON text with line breaks replaced by spaces. This is safe because a raw line break
+     * is whitespace between tokens and cannot occur in a string.
      */
     public JsonBytes jsonOnOneLine(byte[] source, int from, int to) {
         ensure(to - from);

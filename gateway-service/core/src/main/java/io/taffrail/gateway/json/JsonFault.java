@@ -5,11 +5,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a text is not valid JSON or UTF-8: the position of the error, and what to write
- * there.
- *
- * @param line from 1, in the range that was looked at
- * @param column from 1, in characters
+ * Explains why a text is not valid JSON or UTF-8, with the position of the error and how to fix it.
+ * @param line one-based, within the checked range
+ * @param column one-based, in characters
  */
 public record JsonFault(int line, int column, String cause) {
 
@@ -19,13 +17,13 @@ public record JsonFault(int line, int column, String cause) {
             Set.of("True", "False", "None", "NaN", "Infinity", "undefined", "nil", "NULL");
     private static final int WORD_CHARS_MAX = 20;
 
-    /** The fault of a range that is not exactly one JSON value; null when it is one. */
+    /** The error in the range, or null if it is exactly one JSON value. */
     public static @Nullable JsonFault of(byte[] bytes, int from, int to) {
         int at = JsonScanner.faultAt(bytes, from, to);
         return at == JsonScanner.NONE ? null : at(bytes, from, to, at, cause(bytes, from, to, at));
     }
 
-    /** The first byte of a range that is not UTF-8; null when all is. */
+    /** The error at the first byte that is not valid UTF-8, or null if there is none. */
     public static @Nullable JsonFault ofText(byte[] bytes, int from, int to) {
         if (Utf8.isValid(bytes, from, to)) {
             return null;
@@ -37,12 +35,15 @@ public record JsonFault(int line, int column, String cause) {
         return at(bytes, from, to, at, encoding(bytes[at]));
     }
 
-    /** Whether the error may only be that the text ends too early. */
+    /** Whether the only error may be that the text is truncated. */
     public boolean isUnclosed() {
         return cause.equals(UNCLOSED);
     }
 
-    /** The same place in a text of which this range is only a part. */
+    /**
+     * Translates the position to an enclosing text in which the range starts after these lines and
+     * columns.
+     */
     public JsonFault behind(int lines, int columns) {
         return new JsonFault(line + lines, line == 1 ? column + columns : column, cause);
     }

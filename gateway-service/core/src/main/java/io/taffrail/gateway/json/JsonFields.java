@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of one JSON object, by name. Null is the same as nothing. An invalid value is an
- * {@link IllegalArgumentException} that names the field.
+ * The fields of a JSON object, by name. A null field is the same as an absent one. An invalid value
+ * causes an {@link IllegalArgumentException} that names the field.
  */
 public record JsonFields(Map<String, JsonObject> byName) {
 
@@ -91,7 +91,7 @@ public record JsonFields(Map<String, JsonObject> byName) {
         return of(field.object());
     }
 
-    /** The elements of an array of strings or numbers, as text; null when it is not there. */
+    /** The elements of an array of strings or numbers, as text; null if the field is absent. */
     public @Nullable List<String> texts(String name, String example) {
         JsonObject field = get(name);
         if (field == null) {

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of one JSON object as places in the array that it was read from, so that a value is
- * stored with exactly the digits and spaces that its sender wrote. The array must have passed
- * {@link JsonScanner#isJson} as an object.
+ * A cursor over the fields of a JSON object, as positions in a byte array, so that a value is
+ * stored with exactly the digits and spaces that the client sent. The bytes must be an object that
+ * has passed {@link JsonScanner#isJson}.
  */
 public final class JsonObject {
 
@@ -18,7 +18,7 @@ public final class JsonObject {
     private int valueStart;
     private int valueEnd;
 
-    /** A cursor before the first member of the object that starts at {@code from}. */
+    /** A cursor before the first field of the object that starts at {@code from}. */
     public JsonObject(byte[] bytes, int from, int to) {
         this.bytes = bytes;
         this.to = to;
@@ -30,7 +30,7 @@ public final class JsonObject {
         return start < to && bytes[start] == '{' && JsonScanner.isJson(bytes, start, to);
     }
 
-    /** Moves to the next member; false after the last. */
+    /** Moves to the next field; false after the last. */
     public boolean next() {
         at = JsonScanner.skipSpace(bytes, at, to);
         if (bytes[at] == ',') {
@@ -84,7 +84,7 @@ public final class JsonObject {
                 : new String(bytes, valueStart, valueEnd - valueStart, StandardCharsets.UTF_8);
     }
 
-    /** The whole number, or null when the value is something else. */
+    /** The value as an integer, or null if it is not one. */
     public @Nullable Long integer() {
         try {
             return Long.valueOf(text());
@@ -97,7 +97,7 @@ public final class JsonObject {
         return bytes[valueStart] == '[';
     }
 
-    /** The present member, which stays what it is while this cursor moves on. */
+    /** A snapshot of the current field, which is not affected when this cursor advances. */
     public JsonObject member() {
         return value(bytes, name, valueStart, valueEnd);
     }
@@ -110,17 +110,17 @@ public final class JsonObject {
         return member;
     }
 
-    /** A cursor over the elements of this member's value. */
+    /** A cursor over the elements of the current field's value. */
     public JsonArray array() {
         return new JsonArray(bytes, valueStart, valueEnd);
     }
 
-    /** A cursor over the members of this member's value. */
+    /** A cursor over the fields of the current field's value. */
     public JsonObject object() {
         return new JsonObject(bytes, valueStart, valueEnd);
     }
 
-    /** The content of the JSON string whose quotes stand at both ends of the range. */
+    /** The content of the JSON string in the range, which includes both quotes. */
     static String unescape(byte[] b, int quote, int end) {
         int from = quote + 1;
         int until = end - 1;

@@ -1,16 +1,16 @@
 package io.taffrail.gateway.json;
 
 /**
- * Finds the end of a JSON value in an array and so also says whether bytes are JSON at all (RFC
- * 8259, strictly). A record's value goes into an answer as the bytes that it is; this check is what
- * makes that safe, and it builds no tree.
+ * Finds the end of a JSON value in a byte array and strictly validates it (RFC 8259), without
+ * building a tree. This validation makes it safe to copy a record's value into a response
+ * unchanged.
  */
 public final class JsonScanner {
 
     /** Deeper nesting counts as invalid, so that no record can exhaust the stack of a reader. */
     static final int DEPTH_MAX = 256;
 
-    /** The word for a well-formed range, in {@link #faultAt}. */
+    /** The result of {@link #faultAt} for valid JSON. */
     static final int NONE = -1;
 
     private JsonScanner() {}
@@ -20,7 +20,10 @@ public final class JsonScanner {
         return faultAt(bytes, from, to) == NONE;
     }
 
-    /** Where the range stops to be one JSON value, {@code to} if it ends too early, or -1. */
+    /**
+     * The position of the first error, {@code to} if the text ends too early, or -1 if the range is
+     * one JSON value.
+     */
     static int faultAt(byte[] bytes, int from, int to) {
         int end = endOfValue(bytes, skipSpace(bytes, from, to), to);
         if (end < 0) {
@@ -31,8 +34,8 @@ public final class JsonScanner {
     }
 
     /**
-     * The position after the value that starts here. When there is no valid one, a negative number,
-     * whose complement is the position of the fault.
+     * The position after the value that starts here. If it is invalid, returns the bitwise
+     * complement of the error's position, which is negative.
      */
     public static int endOfValue(byte[] bytes, int start, int to) {
         return value(bytes, start, to, 0);
@@ -117,7 +120,7 @@ public final class JsonScanner {
         return ~at;
     }
 
-    /** A string that does not end is at fault where it begins. */
+    /** An unterminated string is reported at its opening quote. */
     private static int string(byte[] b, int from, int to) {
         int at = from;
         while (at < to) {
@@ -145,7 +148,7 @@ public final class JsonScanner {
         return ~(from - 1);
     }
 
-    /** The fault of an escape is where its backslash stands. */
+    /** An invalid escape is reported at its backslash. */
     private static int escape(byte[] b, int at, int to) {
         if (at >= to) {
             return ~(at - 1);

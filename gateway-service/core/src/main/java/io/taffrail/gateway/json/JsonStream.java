@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts JSON objects that follow each other, with nothing or white space between them, out of a
- * stream: each as soon as its last brace is there. Looks at every byte once, however small the
- * pieces in which they come.
+ * Splits a stream of concatenated JSON objects, optionally separated by whitespace. Each object is
+ * returned as soon as its closing brace arrives. Every byte is scanned once, however small the
+ * reads are.
  */
 public final class JsonStream {
 
@@ -27,13 +27,13 @@ public final class JsonStream {
     private boolean isInString;
     private boolean isEscaped;
 
-    /** Is asked before more memory is taken for an object that is long. */
+    /** Called before the buffer grows for a large object. */
     @FunctionalInterface
     public interface Growth {
         void growTo(int bytes) throws InterruptedException;
     }
 
-    /** Bytes that are not an object, or not the whole of one. The stream cannot be read on. */
+    /** The input is not a complete object. The rest of the stream cannot be read. */
     public static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -44,14 +44,14 @@ public final class JsonStream {
             this.isTooLong = isTooLong;
         }
 
-        /** Whether it is above the bound, and may be fine otherwise. */
+        /** Whether the object exceeds the size limit. It may otherwise be valid. */
         public boolean isTooLong() {
             return isTooLong;
         }
     }
 
     /**
-     * @param objectBytesMax the most bytes that one object may have
+     * @param objectBytesMax the size limit of one object
      */
     public JsonStream(InputStream in, int objectBytesMax, Growth growth) {
         this.in = in;
@@ -60,9 +60,9 @@ public final class JsonStream {
     }
 
     /**
-     * The next object, which is valid JSON; null at the end. Blocks until the client has sent it.
-     *
-     * @throws Malformed when what comes is not an object, or is longer than the bound
+     * The next object, which is valid JSON, or null at the end. Blocks until the client has sent
+     * it.
+     * @throws Malformed if the input is not an object, or exceeds the size limit
      */
     public byte @Nullable [] next() throws IOException, InterruptedException, Malformed {
         while (true) {
@@ -129,7 +129,7 @@ public final class JsonStream {
         }
     }
 
-    /** Moves on, and counts the lines and the columns that stand before. */
+    /** Advances the start, counting the lines and columns that it passes. */
     private void pass(int to) {
         for (int i = start; i < to; i++) {
             if (buffer[i] == '\n') {

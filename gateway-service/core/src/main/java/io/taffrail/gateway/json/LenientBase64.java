@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Base64 as clients really send it: either alphabet, with or without padding. */
+/** Decodes Base64 in either alphabet, with or without padding. */
 public final class LenientBase64 {
 
     private LenientBase64() {}

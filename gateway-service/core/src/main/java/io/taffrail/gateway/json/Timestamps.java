@@ -12,8 +12,9 @@ public final class Timestamps {
     private Timestamps() {}
 
     /**
-     * Milliseconds since 1970, from their number or from an ISO time; null when it is neither. A
-     * plus that was typed into a query arrives as a space, and is one where a time has its offset.
+     * Parses epoch milliseconds or an ISO 8601 time, and returns null for anything else. A space
+     * before the UTC offset is read as a plus, because an unescaped plus in a query arrives as a
+     * space.
      */
     public static @Nullable Long parse(String text) {
         try {

@@ -5,7 +5,7 @@ public final class Utf8 {
 
     private Utf8() {}
 
-    /** Where a text begins that may have a byte-order mark before it. */
+    /** The start of the text after an optional byte-order mark. */
     public static int behindMark(byte[] bytes, int from, int to) {
         boolean isMarked =
                 to - from >= 3

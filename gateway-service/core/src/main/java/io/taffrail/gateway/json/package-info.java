@@ -1,6 +1,6 @@
 /**
- * JSON at the level of bytes, for records that pass through by the hundred thousand: a scanner that
- * says where values begin and end, and a writer into one growing array. Nothing here owns a thread.
+ * Byte-level JSON for high record rates: a scanner that finds the boundaries of values, and a
+ * writer into a growing array. Nothing here owns a thread.
  */
 @NullMarked
 package io.taffrail.gateway.json;

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Mapped scratch files for key indexes. They have no name, so a crash leaves nothing behind. Any
- * thread.
+ * Memory-mapped temporary files for key indexes. They are unlinked, so a crash leaves nothing
+ * behind. Thread-safe.
  */
 public final class IndexFiles implements IndexSpace.Store {
 
@@ -57,7 +57,7 @@ public final class IndexFiles implements IndexSpace.Store {
         if (sinceCollection.addAndGet(bytes) > bytesMax / 4
                 && mappedBytes.get() + bytes > bytesMax) {
             sinceCollection.set(0);
-            // The files of closed tables are freed by the collector, as direct buffers are.
+            // Like direct buffers, the files of closed tables are freed by garbage collection.
             System.gc();
         }
         try {
@@ -79,7 +79,8 @@ public final class IndexFiles implements IndexSpace.Store {
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.DELETE_ON_CLOSE)) {
-            // On a full disk, a write to a mapped hole would be a fault and not an exception.
+            // Allocate the blocks now: on a full disk, writing to a sparse mapping causes a fault
+            // instead of an exception.
             ByteBuffer zeros = ByteBuffer.allocate(64 * 1024);
             for (long left = bytes; left > 0; ) {
                 left -= channel.write(zeros.clear().limit((int) Math.min(left, zeros.capacity())));

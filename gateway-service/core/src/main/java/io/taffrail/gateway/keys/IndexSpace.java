@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where key indexes and unsent output are stored: on the heap up to a share of it, and beyond that
- * in files. Any thread.
+ * Storage for key indexes and unsent output: on the heap up to a limit, and in files beyond it.
+ * Thread-safe.
  */
 public final class IndexSpace {
 
@@ -15,7 +15,7 @@ public final class IndexSpace {
     private final long fileBytesMax;
     private final AtomicLong heapBytes = new AtomicLong();
 
-    /** Zeroed memory, and what frees it. */
+    /** Zeroed memory, and the action that frees it. */
     public record Block(MemorySegment memory, Runnable free) {}
 
     /** Memory outside the heap. A block is also freed once its memory is unreachable. */
@@ -47,14 +47,14 @@ public final class IndexSpace {
         return files != null;
     }
 
-    /** What raises the limit, for error messages. */
+    /** How to raise the limit, for error messages. */
     public String remedy() {
         return files == null
                 ? "increase the gateway's heap (TAFFRAIL_HEAP) or set a writable taffrail.gateway.index-dir"
                 : "increase taffrail.gateway.index-bytes-max, or free disk space in taffrail.gateway.index-dir";
     }
 
-    /** Null when there is no room. */
+    /** Returns null if there is no space. */
     public @Nullable Block allocate(long bytes) {
         if (heapBytes.addAndGet(bytes) > heapBytesMax && files != null) {
             heapBytes.addAndGet(-bytes);

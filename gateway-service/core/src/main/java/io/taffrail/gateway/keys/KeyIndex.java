@@ -6,10 +6,10 @@ import java.lang.foreign.ValueLayout;
 import java.util.function.Predicate;
 
 /**
- * The offset of each key's latest record, by the key's hash. A slot has three numbers: the two
- * halves of the hash, and the offset plus one, which is 0 in an empty slot. A fourth may be the
- * timestamp. A key is in the first free slot from the place on that its hash gives. Pure; grows
- * only when it is told to, so that its owner can count the memory.
+ * Maps each key's hash to the offset of its latest record, in a hash table with linear probing. A
+ * slot has three longs: the two halves of the hash, and the offset plus one, which is 0 in an empty
+ * slot. An optional fourth is the timestamp. Pure. It grows only on request, so that its owner can
+ * account for the memory.
  */
 public final class KeyIndex {
 
@@ -47,7 +47,7 @@ public final class KeyIndex {
         return MemorySegment.ofArray(new long[width * SLOTS_FIRST]);
     }
 
-    /** How many keys it has. */
+    /** The number of keys. */
     public int size() {
         return size;
     }
@@ -56,7 +56,7 @@ public final class KeyIndex {
         return (long) slotCount * width * Long.BYTES;
     }
 
-    /** Whether it has to grow before another key is put. */
+    /** Whether it must grow before another key is added. */
     public boolean isFull() {
         return size >= slotCount * FILLED_MAX;
     }
@@ -65,7 +65,9 @@ public final class KeyIndex {
         return size + keys - 1L < slotCount * FILLED_MAX;
     }
 
-    /** What it takes after {@link #grow}, during which it takes both. */
+    /**
+     * The size after {@link #grow}. While it grows, both the old and the new table are allocated.
+     */
     public long grownBytes() {
         return (long) grownSlots() * width * Long.BYTES;
     }
@@ -74,7 +76,7 @@ public final class KeyIndex {
         return (int) Math.min(SLOTS_MAX, slotCount + (slotCount >> 1));
     }
 
-    /** Returns false, and stays as it is, when there is no room. */
+    /** Returns false and changes nothing if there is no space. */
     public boolean grow() {
         IndexSpace.Block block = slotCount == SLOTS_MAX ? null : space.allocate(grownBytes());
         if (block == null) {
@@ -135,7 +137,7 @@ public final class KeyIndex {
         return slot(find(key.high(), key.low()) + 2) - 1;
     }
 
-    /** Replaces the key's offset. Only while it is not full. */
+    /** Sets the key's offset. The index must not be full. */
     public void put(KeyHash key, long offset) {
         int at = find(key.high(), key.low());
         if (slot(at + 2) == 0) {
@@ -146,18 +148,18 @@ public final class KeyIndex {
         slots.setAtIndex(LONG, at + 2, offset + 1);
     }
 
-    /** The same in an index with timestamps. */
+    /** Sets the key's offset and timestamp, in an index with timestamps. */
     public void put(KeyHash key, long offset, long timestampMs) {
         put(key, offset);
         slots.setAtIndex(LONG, find(key.high(), key.low()) + TIMESTAMP_AT, timestampMs);
     }
 
-    /** Only for a key that is in an index with timestamps. */
+    /** The key must be present, and the index must have timestamps. */
     public long timestampMs(KeyHash key) {
         return slot(find(key.high(), key.low()) + TIMESTAMP_AT);
     }
 
-    /** Closes the gap, so that no search ends early. */
+    /** Shifts later keys into the freed slot, so that no probe sequence ends early. */
     public void remove(KeyHash key) {
         int at = find(key.high(), key.low());
         if (slot(at + 2) != 0) {
@@ -165,16 +167,17 @@ public final class KeyIndex {
         }
     }
 
-    /** Removes all keys whose offset is before that one. */
+    /** Removes all keys with a lower offset. */
     public void removeBefore(long offset) {
         removeBefore(offset, _ -> true);
     }
 
-    /** The same for the keys that the predicate accepts. */
+    /** Removes the keys with a lower offset that the predicate accepts. */
     public void removeBefore(long offset, Predicate<KeyHash> isRemovable) {
         int at = 0;
         while (at < length()) {
-            // What is moved into the gap is looked at next.
+            // After a removal, the same slot is checked again, because another key may have moved
+            // into it.
             if (slot(at + 2) != 0
                     && slot(at + 2) - 1 < offset
                     && isRemovable.test(new KeyHash(slot(at), slot(at + 1)))) {
@@ -200,7 +203,7 @@ public final class KeyIndex {
         slots.setAtIndex(LONG, gap + 2, 0);
     }
 
-    /** Where the key is, or the free slot where it belongs. */
+    /** The key's slot, or the free slot where it belongs. */
     private int find(long high, long low) {
         int at = home(high);
         while (slot(at + 2) != 0 && (slot(at) != high || slot(at + 1) != low)) {

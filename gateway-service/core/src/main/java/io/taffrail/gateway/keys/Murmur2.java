@@ -1,8 +1,8 @@
 package io.taffrail.gateway.keys;
 
 /**
- * The hash by which Kafka's Java client spreads keys, so that a key lands in the same partition
- * whichever way it came. MurmurHash2 by Austin Appleby, 32 bits, with Kafka's seed.
+ * The hash with which Kafka's Java client partitions keys, so that a key goes to the same partition
+ * through every API. This is Austin Appleby's 32-bit MurmurHash2, with Kafka's seed.
  */
 public final class Murmur2 {
 
@@ -12,12 +12,12 @@ public final class Murmur2 {
 
     private Murmur2() {}
 
-    /** The partition of that key among {@code partitionCount}. */
+    /** The key's partition among {@code partitionCount} partitions. */
     public static int partition(byte[] key, int partitionCount) {
         return (hash(key) & 0x7fffffff) % partitionCount;
     }
 
-    /** Of 32 bits; a key's partition comes from the lower 31. */
+    /** The 32-bit hash. Only the lower 31 bits determine a key's partition. */
     public static int hash(byte[] data) {
         int length = data.length;
         int h = SEED ^ length;

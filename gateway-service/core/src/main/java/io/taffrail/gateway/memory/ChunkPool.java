@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A pool of memory chunks outside of the heap. Freed chunks are used again: the system gets back
- * little of such memory, and a new chunk would have to be cleared first.
+ * A pool of off-heap memory chunks. Freed chunks are reused, because little of such memory is
+ * returned to the operating system, and a new chunk would have to be zeroed first.
  */
 final class ChunkPool {
 
@@ -16,11 +16,11 @@ final class ChunkPool {
     private final long keptMax;
     private final Deque<Chunk> free = new ArrayDeque<>();
 
-    /** One chunk, which still has its old content. */
+    /** A chunk, which may still contain old data. */
     record Chunk(Arena arena, MemorySegment bytes) {}
 
     /**
-     * @param keptBytesMax how many unused bytes are kept; more are freed
+     * @param keptBytesMax the limit on pooled bytes; chunks beyond it are freed
      */
     ChunkPool(long keptBytesMax) {
         this.keptMax = keptBytesMax / CHUNK_BYTES;

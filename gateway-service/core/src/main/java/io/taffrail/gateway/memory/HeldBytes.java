@@ -16,13 +16,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of a request or an answer while they wait for their client or for the cluster. All but the
- * first few lie outside of the heap, which is small and would be collected again and again for
- * them, and are counted by the budget. For one thread at a time.
+ * Buffers a request or response while it waits for the client or the cluster. All but the first few
+ * kilobytes are off-heap and count against the budget, because the heap is small and would need
+ * frequent garbage collection for them. Not thread-safe.
  */
 public final class HeldBytes implements AutoCloseable {
 
-    /** How many bytes are held on the heap, and not counted. */
+    /** The number of bytes that are kept on the heap and not counted. */
     public static final int FIRST_BYTES = 16 * 1024;
 
     private final MemoryBudget budget;
@@ -38,10 +38,9 @@ public final class HeldBytes implements AutoCloseable {
     }
 
     /**
-     * Waits for the memory of that many bytes, once, before there are more than the first few. What
-     * comes beyond is counted as it comes.
-     *
-     * @return why there is none, or null
+     * Waits for memory for the given size. Call it once, before the content outgrows the heap part.
+     * Bytes beyond the reservation are counted as they are appended.
+     * @return why the memory is unavailable, or null
      */
     public @Nullable Rejected reserve(long bytes) throws InterruptedException {
         return switch (budget.take(CHUNK_BYTES * chunksBeyondFirst(bytes))) {
@@ -54,7 +53,7 @@ public final class HeldBytes implements AutoCloseable {
         };
     }
 
-    /** The same without a wait; tells whether there was room. */
+    /** Reserves without waiting, and returns whether it succeeded. */
     public boolean reserveAtOnce(long bytes) {
         taken = budget.takeAtOnce(CHUNK_BYTES * chunksBeyondFirst(bytes));
         return taken != null;
@@ -171,12 +170,12 @@ public final class HeldBytes implements AutoCloseable {
         }
     }
 
-    /** Drops the bytes after that many, and keeps their memory. */
+    /** Truncates the content and keeps the memory. */
     public void cut(long newSize) {
         size = newSize;
     }
 
-    /** Gives back what was reserved and is not needed, now that all bytes are there. */
+    /** Releases the unused part of the reservation, once all bytes are appended. */
     public void trim() {
         if (taken != null) {
             taken.adjust(CHUNK_BYTES * (long) chunks.size());

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.memory;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.memory.MemoryPool;
 import io.taffrail.kernel.memory.MemoryPool.Verdict;
 import io.taffrail.kernel.memory.PoolUsage;
@@ -13,9 +13,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives memory to requests in the order in which they asked. Small requests have a pool of their
- * own, so that they never wait for large ones. The caller's thread waits, and should be a virtual
- * one; the lock guards both shares.
+ * Grants memory to requests in FIFO order. Small requests have their own pool, so that they never
+ * wait for large ones. The caller's thread blocks, and should be virtual. The lock guards both
+ * pools.
  */
 public final class MemoryBudget implements PoolUsage {
 
@@ -30,10 +30,10 @@ public final class MemoryBudget implements PoolUsage {
     private long refusedCount;
 
     /**
-     * @param bytesMax what may be taken in all
-     * @param smallBytesMax up to which size a request counts as small
-     * @param waitingMax how many may wait for each share before new work is refused
-     * @param waitMs how long new work waits before it is refused
+     * @param bytesMax the total limit
+     * @param smallBytesMax the size up to which a request counts as small
+     * @param waitingMax the number of waiters per pool above which new requests are rejected
+     * @param waitMs how long a new request waits before it is rejected
      */
     public MemoryBudget(long bytesMax, long smallBytesMax, int waitingMax, long waitMs) {
         this.smallBytesMax = smallBytesMax;
@@ -42,7 +42,7 @@ public final class MemoryBudget implements PoolUsage {
         this.large = new MemoryPool<>(bytesMax - bytesMax / SMALL_PART, waitingMax);
     }
 
-    /** Memory for new work, which is refused when none is free in time. */
+    /** Reserves memory for a new request, which is rejected if none becomes available in time. */
     public Answer<ReservedMemory> take(long bytes) throws InterruptedException {
         MemoryPool<CountDownLatch> pool = poolFor(bytes);
         var turn = new CountDownLatch(1);
@@ -64,7 +64,7 @@ public final class MemoryBudget implements PoolUsage {
         };
     }
 
-    /** Memory for new work if there is some now, or null. */
+    /** Reserves memory for a new request without waiting. Returns null if there is none. */
     public @Nullable ReservedMemory takeAtOnce(long bytes) {
         MemoryPool<CountDownLatch> pool = poolFor(bytes);
         lock.lock();
@@ -76,8 +76,8 @@ public final class MemoryBudget implements PoolUsage {
     }
 
     /**
-     * Memory for the next step of a request that has begun. The wait always ends, since no step
-     * that has memory waits for a client or for more memory.
+     * Reserves memory for the next step of a request in progress. The wait always ends, because no
+     * step that holds memory waits for a client or for more memory.
      */
     public ReservedMemory takeToGoOn(long bytes) throws InterruptedException {
         MemoryPool<CountDownLatch> pool = poolFor(bytes);
@@ -134,7 +134,7 @@ public final class MemoryBudget implements PoolUsage {
     }
 
     /**
-     * @return false when it got the memory before it could leave the queue
+     * @return false if the memory was granted before the wait could be cancelled
      */
     private boolean leave(MemoryPool<CountDownLatch> pool, CountDownLatch turn) {
         lock.lock();
@@ -174,7 +174,7 @@ public final class MemoryBudget implements PoolUsage {
 
     private Answer<ReservedMemory> refused(MemoryPool<CountDownLatch> pool, String why) {
         return Answer.refused(
-                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "requests are using "
                         + of(pool, MemoryPool::takenBytes)
                         + " of the "
@@ -194,13 +194,13 @@ public final class MemoryBudget implements PoolUsage {
         return of(small, MemoryPool::takenBytes) + of(large, MemoryPool::takenBytes);
     }
 
-    /** How many requests wait for memory now. */
+    /** The number of requests that are waiting for memory. */
     @Override
     public long waitingCount() {
         return of(small, MemoryPool::waitingCount) + of(large, MemoryPool::waitingCount);
     }
 
-    /** How many requests were refused since the start. */
+    /** The number of requests rejected since startup. */
     public long refusedCount() {
         lock.lock();
         try {

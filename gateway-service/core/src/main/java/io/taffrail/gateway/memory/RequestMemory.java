@@ -4,14 +4,13 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The memory for HTTP requests and answers that are more than a few kilobytes. A request that waits
- * for its client holds no memory on the heap, so slow clients use only memory outside of it. A
- * request that holds memory on the heap waits for the cluster only, so it soon releases that
- * memory.
+ * The memory for HTTP requests and responses larger than a few kilobytes. A request that waits for
+ * its client holds only off-heap memory, so slow clients cannot fill the heap. A request that holds
+ * heap memory waits only for the cluster, and so releases it soon.
  */
 public final class RequestMemory {
 
-    /** A quarter of it is for sending, an eighth for reading, and the rest outside of the heap. */
+    /** A quarter is for sending, an eighth for reading, and the rest is off-heap. */
     private static final int SENDING_PART = 4;
 
     private static final int READING_PART = 8;
@@ -21,7 +20,7 @@ public final class RequestMemory {
     private static final int HEAP_SMALL_BYTES = 1024 * 1024;
     private static final int WAITING_MAX = 256;
 
-    /** Many clients wait for half a minute, and should get the refusal before they give up. */
+    /** Many clients time out after 30 s, and should receive the rejection before that. */
     private static final long WAIT_MS = 25_000;
 
     private final MemoryBudget held;
@@ -32,7 +31,7 @@ public final class RequestMemory {
     private final ChunkPool chunks;
 
     /**
-     * @param bytesMax what may be taken in all
+     * @param bytesMax the total limit
      */
     public RequestMemory(long bytesMax) {
         long sendingBytes = bytesMax / SENDING_PART;
@@ -47,12 +46,12 @@ public final class RequestMemory {
         this.chunks = new ChunkPool(heldBytes + arrivingBytes);
     }
 
-    /** Holds request bodies, and pages of records. */
+    /** A buffer for a request body or a page of records. */
     public HeldBytes hold() {
         return new HeldBytes(held, chunks);
     }
 
-    /** What {@link #hold} counts by. */
+    /** The budget of {@link #hold}. */
     public MemoryBudget held() {
         return held;
     }
@@ -67,14 +66,14 @@ public final class RequestMemory {
         return slow;
     }
 
-    /** Part of the heap, for as long as records are cut out of their body and written. */
+    /** The heap budget for parsing records from a request body and producing them. */
     public MemoryBudget sending() {
         return sending;
     }
 
     /**
-     * Part of the heap, for as long as records are fetched and encoded. It is separate from the
-     * memory for writes, so that no read waits for a partition that cannot be written.
+     * The heap budget for fetching and encoding records. It is separate from the budget for writes,
+     * so that an unwritable partition cannot block reads.
      */
     public MemoryBudget reading() {
         return reading;
@@ -88,12 +87,12 @@ public final class RequestMemory {
         return sum(MemoryBudget::takenBytes);
     }
 
-    /** How many requests wait for memory now. */
+    /** The number of requests that are waiting for memory. */
     public long waitingCount() {
         return sum(MemoryBudget::waitingCount) + slow.waitingCount();
     }
 
-    /** How many requests were refused since the start. */
+    /** The number of requests rejected since startup. */
     public long refusedCount() {
         return sum(MemoryBudget::refusedCount) + slow.refusedCount();
     }

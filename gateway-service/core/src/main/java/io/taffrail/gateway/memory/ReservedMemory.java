@@ -3,7 +3,7 @@ package io.taffrail.gateway.memory;
 import io.taffrail.kernel.memory.MemoryPool;
 import java.util.concurrent.CountDownLatch;
 
-/** Memory that a request has taken, until it is closed. Belongs to the request's thread. */
+/** A request's memory reservation, held until it is closed. Owned by the request's thread. */
 public final class ReservedMemory implements AutoCloseable {
 
     private final MemoryBudget budget;
@@ -21,8 +21,8 @@ public final class ReservedMemory implements AutoCloseable {
     }
 
     /**
-     * Sets the size that is really needed. A larger size is counted without a wait: two requests
-     * that hold memory and wait for more could wait for each other.
+     * Sets the size that is actually needed. An increase does not wait, because two requests that
+     * hold memory and wait for more could deadlock.
      */
     public void adjust(long neededBytes) {
         long more = neededBytes - bytes;
@@ -34,7 +34,7 @@ public final class ReservedMemory implements AutoCloseable {
         bytes = neededBytes;
     }
 
-    /** Gives all of it back; a second time does nothing. */
+    /** Releases the whole reservation. Idempotent. */
     @Override
     public void close() {
         adjust(0);

@@ -11,9 +11,9 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the output that clients have not read yet, on the heap and beyond its share in scratch
- * files, so that a stalled client takes no memory from the others. When it is full, the client that
- * has not read for the longest time loses its output. Any thread.
+ * Stores the output that clients have not read yet, on the heap up to a limit and then in temporary
+ * files, so that a stalled client takes no memory from the others. When the spool is full, the
+ * client that has been stalled the longest loses its output. Thread-safe.
  */
 public final class Spool {
 
@@ -26,16 +26,16 @@ public final class Spool {
     private final IndexSpace space;
     private final SequencedSet<Slab> slabsWithRoom = new LinkedHashSet<>();
 
-    /** The queues that have pages; the one that was read last comes last. */
+    /** The queues that have pages, least recently read first. */
     private final SequencedSet<Queue> queues = new LinkedHashSet<>();
 
     private long slabBytes;
 
-    /** Takes bytes for a client. */
+    /** Accepts bytes for a client. */
     @FunctionalInterface
     public interface Target {
         /**
-         * @return how many bytes were taken
+         * @return the number of bytes accepted
          */
         int offer(byte[] bytes, int from, int length) throws IOException;
     }
@@ -106,7 +106,7 @@ public final class Spool {
         Slab slab = page.slab();
         slab.used &= ~(1L << page.index());
         slabsWithRoom.add(slab);
-        // The last slab with room stays for the next client.
+        // The last slab with free pages is kept for the next client.
         if (slab.used == 0 && slabsWithRoom.size() > 1) {
             slabsWithRoom.remove(slab);
             slabBytes -= SLAB_BYTES;
@@ -114,7 +114,7 @@ public final class Spool {
         }
     }
 
-    /** The unsent bytes of one client, in order. For one thread at a time. */
+    /** The unsent bytes of one client, in order. Not thread-safe. */
     public final class Queue {
 
         // Guarded by the spool.
@@ -152,9 +152,8 @@ public final class Spool {
         }
 
         /**
-         * Writes until the queue is empty or the target takes no more.
-         *
-         * @param partBytes the heap that is held while the target blocks
+         * Writes until the queue is empty or the target accepts no more.
+         * @param partBytes the heap memory that is held while the target blocks
          */
         public void writeTo(Target target, int partBytes) throws IOException {
             byte[] part = null;
@@ -204,7 +203,7 @@ public final class Spool {
             }
         }
 
-        /** Frees the bytes for good: every later write fails. */
+        /** Discards the bytes permanently. Every later write fails. */
         public void discard() {
             synchronized (Spool.this) {
                 isDiscarded = true;

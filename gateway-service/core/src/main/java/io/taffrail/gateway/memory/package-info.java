@@ -1,6 +1,6 @@
 /**
- * Limits the memory of HTTP requests and answers: requests get it, wait for it, or are refused. Any
- * thread may ask.
+ * Limits the memory of HTTP requests and responses. A request is granted memory, waits for it, or
+ * is rejected. Any thread may reserve memory.
  */
 @NullMarked
 package io.taffrail.gateway.memory;

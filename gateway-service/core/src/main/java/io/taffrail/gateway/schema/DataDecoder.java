@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the keys or the values of one topic. It caches the last lookup, since consecutive records
- * mostly have the same schema. For one thread at a time.
+ * Decodes the keys or the values of one topic. It caches the last lookup, because consecutive
+ * records usually have the same schema. Not thread-safe.
  */
 public final class DataDecoder {
 
@@ -25,7 +25,7 @@ public final class DataDecoder {
     private int prefixId = RecordId.NONE;
     private @Nullable RelatedSchema ofPrefix;
 
-    /** Of the registry at the last lookup, since a stream can outlive a schema. */
+    /** The registry's state at the last lookup, because a stream can outlive a schema. */
     private @Nullable Object state;
 
     private @Nullable KnownSchema schema;
@@ -47,9 +47,9 @@ public final class DataDecoder {
 
     /**
      * Finds the schema of a key or value, for {@link #schema} and {@link #decode}.
-     *
-     * @param record whose headers may name the schema; null for data without headers
-     * @param isDeclared whether the client states that the data has a schema, so that any will do
+     * @param record the record, whose headers may name the schema; null for data without headers
+     * @param isDeclared whether the client states that the data has a schema, so that any
+     * registered one is accepted
      */
     public boolean find(ByteBuffer data, @Nullable BatchReader record, boolean isDeclared) {
         SchemaHeader named =
@@ -59,7 +59,7 @@ public final class DataDecoder {
         return findWith(named, data, isDeclared);
     }
 
-    /** The same for a record whose header is already parsed. */
+    /** Finds the schema when the record's header is already parsed. */
     boolean findWith(@Nullable SchemaHeader named, ByteBuffer data, boolean isDeclared) {
         header = named;
         schema = header == null ? byPrefix(data, isDeclared) : schemas.byHeader(header);
@@ -81,7 +81,7 @@ public final class DataDecoder {
                 : null;
     }
 
-    /** About the most JSON that the data can be decoded to; 0 if it has no schema. */
+    /** An approximate upper limit on the size of the decoded JSON; 0 if the data has no schema. */
     public long jsonBytesMax(@Nullable ByteBuffer data, BatchReader record) {
         return data != null && find(data, record, true)
                 ? schema().schema().codec().jsonBytesMax(data.remaining())
@@ -97,7 +97,7 @@ public final class DataDecoder {
         return schema().id();
     }
 
-    /** The data whose schema was found last, as JSON on one line. */
+    /** Decodes the data with the schema that was found last, to JSON on one line. */
     public byte[] decode(ByteBuffer data, Unions unions) throws Misfit {
         ByteBuffer heap =
                 data.hasArray()
@@ -114,16 +114,14 @@ public final class DataDecoder {
         return schema().schema().codec().decode(payload, 0, payload.length, unions);
     }
 
-    /**
-     * What follows the id of the data whose schema was found last, in its header or in the data.
-     */
+    /** The bytes that follow the schema id, in the header or in the data, for the last lookup. */
     public ByteBuffer afterId(ByteBuffer data) {
         return header == null
                 ? data.duplicate().position(data.position() + RecordId.SIZE_BYTES)
                 : header.indexes();
     }
 
-    /** A copy of the data whose schema was found last, with the id as a prefix. */
+    /** A copy of the data of the last lookup, with the schema id as a prefix. */
     byte[] prefixed(ByteBuffer data) {
         ByteBuffer indexes = header == null ? ByteBuffer.allocate(0) : header.indexes().duplicate();
         int start = header == null ? 0 : RecordId.SIZE_BYTES;
@@ -149,7 +147,7 @@ public final class DataDecoder {
         }
     }
 
-    /** The same, with the text of a string without its quotes. */
+    /** Like {@code json}, but returns a string's content without its quotes. */
     public @Nullable ByteBuffer text(@Nullable ByteBuffer data, @Nullable BatchReader record) {
         ByteBuffer json = json(data, record);
         if (json == null || json == data || !json.hasRemaining() || json.get(0) != '"') {

@@ -9,7 +9,7 @@ import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
 import io.taffrail.schema.format.RecordCodec.Unions;
 
-/** Writes keys or values with one schema. Immutable; any thread. */
+/** Encodes keys or values with one schema. Immutable. */
 public final class DataEncoder implements DataForm {
 
     private final KnownSchema schema;
@@ -17,7 +17,7 @@ public final class DataEncoder implements DataForm {
     private final EncodedData encoded;
 
     /**
-     * @param encoded judges data that is encoded already
+     * @param encoded validates data that is already encoded
      */
     public DataEncoder(KnownSchema schema, EncodedData encoded) {
         this.schema = schema;
@@ -25,7 +25,7 @@ public final class DataEncoder implements DataForm {
         this.encoded = encoded;
     }
 
-    /** Takes any data that is encoded already. */
+    /** Accepts already encoded data of any registered schema. */
     public DataEncoder(KnownSchemas schemas, KnownSchema schema) {
         this(schema, new EncodedData(schemas, SchemaNeed.NONE, ""));
     }
@@ -84,7 +84,7 @@ public final class DataEncoder implements DataForm {
     }
 
     static Misfit misfit(int schemaId, Misfit why) {
-        // The codec calls all that it is given a record.
+        // The codec's messages call any data "the record".
         String what = String.valueOf(why.getMessage()).replaceFirst("^the record is ", "it is ");
         if (why.isTooLarge()) {
             return Misfit.tooLarge("cannot be converted with schema " + schemaId + ": " + what);

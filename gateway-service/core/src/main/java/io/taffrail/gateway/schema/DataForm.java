@@ -4,20 +4,19 @@ import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
 
-/** How the keys or the values of a topic are stored. Immutable; any thread. */
+/** Encodes the keys or the values of a topic for storage. Immutable. */
 public interface DataForm {
 
     /**
-     * The data as it is stored. What begins with the id of a schema stays as it is: so the output
-     * of a serializer comes through doors that take any bytes.
-     *
-     * @throws Misfit whose message follows "the value"
+     * Returns the data to store. Data that starts with a schema id is unchanged, so that a
+     * serializer's output can be sent through endpoints that accept raw bytes.
+     * @throws Misfit with a message that continues "the value"
      */
     byte[] encode(byte[] data, Notation notation) throws Misfit;
 
     /** Validates a serializer's output whose schema id is in a header. */
     void require(SchemaHeader header, byte[] data) throws Misfit;
 
-    /** The text that data stands for, also when it is encoded. */
+    /** The text of the data, decoded if necessary. */
     byte[] text(byte[] data);
 }

@@ -4,9 +4,8 @@ import io.taffrail.schema.RecordId;
 import io.taffrail.schema.format.GivenData.Notation;
 
 /**
- * What a request states about a key or value, for the schema that encodes it.
- *
- * @param schemaId with which the data was read, or {@link RecordId#NONE}
+ * What a request declares about a key or value, for the schema that encodes it.
+ * @param schemaId the schema with which the data was read, or {@link RecordId#NONE}
  */
 public record DataOrigin(Notation notation, int schemaId) {
 

@@ -11,10 +11,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Keys or values of a topic that come with the id of their schema. Invalid data is rejected here,
- * because the broker would reject the whole batch, including the records of other senders.
- *
- * @param subject the topic's own
+ * Validates keys or values that already carry a schema id. Invalid data is rejected here, because
+ * the broker would reject the whole batch, including the records of other clients.
+ * @param subject the topic's own subject
  */
 public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject) {
 
@@ -41,7 +40,7 @@ public record EncodedData(KnownSchemas schemas, SchemaNeed need, String subject)
     }
 
     /**
-     * @param id with which the data begins
+     * @param id the schema id at the start of the data
      */
     void require(int id, byte[] data) throws Misfit {
         KnownSchema schema = schemas.byId(id);

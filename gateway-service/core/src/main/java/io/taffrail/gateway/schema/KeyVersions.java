@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of a topic's key schema. Each version stores the same key as different bytes, and a
- * table must treat them as one key. Immutable; any thread.
+ * The versions of a topic's key schema. Each version encodes the same key differently, and a table
+ * must treat these encodings as one key. Immutable.
  */
 public final class KeyVersions {
 
@@ -61,8 +61,7 @@ public final class KeyVersions {
 
     /**
      * The key as the latest version encodes it, or the stored key if that version cannot.
-     *
-     * @param record whose headers may name the key's schema
+     * @param record the record, whose headers may name the key's schema
      */
     public ByteBuffer identity(ByteBuffer key, @Nullable BatchReader record) {
         if (ids.isEmpty()) {
@@ -75,7 +74,7 @@ public final class KeyVersions {
                 key);
     }
 
-    /** The same for a key with that header, if there is at least one version. */
+    /** The identity of a key with a parsed header. Requires at least one version. */
     public ByteBuffer identityWith(@Nullable SchemaHeader header, ByteBuffer key) {
         if (header == null && RecordId.of(key, key.position(), key.limit()) == ids.getLast()) {
             return key;
@@ -88,7 +87,7 @@ public final class KeyVersions {
         return latest == null ? key : ByteBuffer.wrap(latest);
     }
 
-    /** A key that was stored before the topic had a key schema. */
+    /** Encodes a key that was stored before the topic had a key schema. */
     private byte @Nullable [] ofText(ByteBuffer key) {
         byte[] text = new byte[key.remaining()];
         key.get(key.position(), text);
@@ -99,7 +98,7 @@ public final class KeyVersions {
         return new Version(known.id(), known.schema());
     }
 
-    /** Bytes with which the key is probably stored. The caller must verify them. */
+    /** The likely stored encodings of the key. The caller must verify them. */
     public Stream<byte[]> guesses(byte[] key) {
         return Stream.concat(Stream.of(key), versions.guesses(key));
     }

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** The schemas of the cluster, as this gateway has them in memory. */
+/** This gateway's in-memory copy of the cluster's schemas. */
 public interface KnownSchemas {
 
-    /** Of a gateway without a registry: no topic has a schema. */
+    /** For a gateway without a registry, where no topic has a schema. */
     KnownSchemas NONE = new NoSchemas();
 
     /** A schema and the id that its records carry. */
@@ -22,28 +22,28 @@ public interface KnownSchemas {
     record RelatedSchema(KnownSchema schema, Affinity affinity) {}
 
     /**
-     * Another object after each change of what is registered, so that answers can be kept until
-     * then; null as long as it is not known what is.
+     * A token that changes with every change of the registry, so that lookups can be cached until
+     * then. Null until the registry is loaded.
      */
     @Nullable Object state();
 
     /**
-     * Waits until all is known that was registered before the call, at any gateway. When that takes
-     * long, what is known has to do.
+     * Waits until everything that was registered at any gateway before the call is known. If that
+     * takes too long, it returns with the current state.
      */
     void catchUp();
 
     /**
-     * The newest schema of a subject or its alias, or none when it has no schema. Refused as long
-     * as it is not known which: a record would be stored without the schema that its readers
-     * expect.
+     * The latest schema of a subject or its alias, or empty if there is none. Rejected until the
+     * registry is loaded, because a record could otherwise be stored without the schema that its
+     * consumers expect.
      */
     Answer<Optional<KnownSchema>> latest(String subject);
 
-    /** The same of one version. */
+    /** Like {@code latest}, for a specific version. */
     Answer<Optional<KnownSchema>> version(String subject, int version);
 
-    /** The same of all versions that are not deleted, by their numbers. */
+    /** Like {@code latest}, for all versions that are not deleted, by version number. */
     Answer<SortedMap<Integer, KnownSchema>> versions(String subject);
 
     /** Whether the subject has soft-deleted versions, which stored records may still use. */
@@ -52,14 +52,14 @@ public interface KnownSchemas {
     }
 
     /**
-     * Whether a subject has the schema with that id, also as a version that is deleted but may come
-     * back. Brokers ask the same where a topic's settings say so.
+     * Whether a subject has the schema with that id, including soft-deleted versions. Brokers make
+     * the same check if a topic's settings require it.
      */
     boolean isOf(String subject, int id);
 
     /**
-     * By the id that a record carries; null when no schema has it. Waits for a moment when it is
-     * not known, since it may have been registered just now.
+     * The schema with the id that a record carries, or null. Waits briefly for an unknown id,
+     * because it may have just been registered.
      */
     @Nullable KnownSchema byId(int id);
 
@@ -78,6 +78,6 @@ public interface KnownSchemas {
         return false;
     }
 
-    /** Registers a schema under a subject, unless it is there already. Waits for the log. */
+    /** Registers a schema under a subject, unless it is already registered. Blocks on the log. */
     Answer<KnownSchema> register(String subject, SchemaType type, String text);
 }

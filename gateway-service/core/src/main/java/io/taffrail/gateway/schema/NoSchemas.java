@@ -1,7 +1,7 @@
 package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.SchemaType;
 import java.util.Collections;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is known where there is no registry. */
+/** The empty set of schemas of a gateway without a registry. */
 final class NoSchemas implements KnownSchemas {
 
     private static final Answer<Optional<KnownSchema>> NO_SCHEMA = Answer.of(Optional.empty());
@@ -60,6 +60,6 @@ final class NoSchemas implements KnownSchemas {
     @Override
     public Answer<KnownSchema> register(String subject, SchemaType type, String text) {
         return Answer.refused(
-                Rejection.INVALID_REQUEST, "this gateway has no schema registry to register it in");
+                ErrorCode.INVALID_REQUEST, "this gateway has no schema registry to register it in");
     }
 }

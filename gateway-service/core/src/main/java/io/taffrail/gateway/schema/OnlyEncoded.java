@@ -5,7 +5,10 @@ import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
 
-/** Keys or values of a topic that asks for registered schemas, and has none in its own subject. */
+/**
+ * Accepts only already encoded keys or values, for a topic that requires registered schemas and has
+ * none in its own subject.
+ */
 public record OnlyEncoded(EncodedData encoded) implements DataForm {
 
     @Override

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The full name of what a schema describes, by which some clients name its subject. */
+/** The fully qualified record name of a schema, which some clients use as its subject. */
 public final class RecordNames {
 
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
@@ -15,7 +15,7 @@ public final class RecordNames {
 
     private RecordNames() {}
 
-    /** Null when it has no name, as a string has none. */
+    /** Returns null for an unnamed type, such as a string. */
     public static @Nullable String of(ParsedSchema schema) {
         return switch (schema.type()) {
             case AVRO -> {

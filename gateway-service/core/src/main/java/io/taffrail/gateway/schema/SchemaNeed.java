@@ -1,17 +1,17 @@
 package io.taffrail.gateway.schema;
 
-/** What the settings of a topic ask of its keys, or of its values. */
+/** The schema requirement that a topic's settings place on its keys or values. */
 public enum SchemaNeed {
-    /** Nothing: they may be any bytes. */
+    /** Any bytes are allowed. */
     NONE,
-    /** Each has a registered schema, and fits it. */
+    /** The data must match a registered schema. */
     REGISTERED,
-    /** The same, and the schema is registered under the topic's own subject. */
+    /** The data must match a schema that is registered under the topic's own subject. */
     OF_TOPIC;
 
     /**
      * @param isValidated {@code confluent.value.schema.validation}
-     * @param strategy how subjects are named, by a class with or without its package
+     * @param strategy the class name of the subject name strategy, with or without its package
      */
     public static SchemaNeed of(boolean isValidated, String strategy) {
         boolean isByTopic = strategy.endsWith("TopicNameStrategy");

@@ -9,7 +9,10 @@ public record TopicSubjects(String key, String value) {
         return new TopicSubjects(topic + "-key", topic + "-value");
     }
 
-    /** The topic whose keys or values have that subject; its rights are those of the subject. */
+    /**
+     * The topic whose keys or values have the subject. The topic's permissions apply to the
+     * subject.
+     */
     public static String topicOf(String subject) {
         String name = Subject.parse(subject).name();
         for (String part : new String[] {"-value", "-key"}) {

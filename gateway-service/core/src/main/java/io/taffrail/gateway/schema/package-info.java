@@ -1,6 +1,5 @@
 /**
- * Records of topics that have schemas: written and read as JSON, stored as their schema says. Any
- * thread.
+ * Converts between JSON and the stored encoding for topics that have schemas. Usable on any thread.
  */
 @NullMarked
 package io.taffrail.gateway.schema;

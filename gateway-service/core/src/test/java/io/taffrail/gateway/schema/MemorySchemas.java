@@ -2,7 +2,7 @@ package io.taffrail.gateway.schema;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.Affinity;
 import io.taffrail.schema.RecordName;
 import io.taffrail.schema.SchemaContent;
@@ -75,7 +75,7 @@ public final class MemorySchemas implements KnownSchemas {
     @Override
     public synchronized Answer<SortedMap<Integer, KnownSchema>> versions(String subject) {
         return isLoading
-                ? Answer.refused(Rejection.COORDINATOR_LOAD_IN_PROGRESS, "schemas are being read")
+                ? Answer.refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "schemas are being read")
                 : Answer.of(new TreeMap<>(subjects.getOrDefault(subject, new TreeMap<>())));
     }
 
@@ -135,7 +135,7 @@ public final class MemorySchemas implements KnownSchemas {
         try {
             parsed = SchemaParser.parse(SchemaSource.of(type, text));
         } catch (InvalidSchema e) {
-            return Answer.refused(Rejection.INVALID_REQUEST, String.valueOf(e.getMessage()));
+            return Answer.refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }
         KnownSchema schema =
                 byText.computeIfAbsent(

@@ -4,8 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A problem, as published in docs/guides/alerts.md.
- *
- * @param id the same as long as the problem lasts
+ * @param id stable for as long as the problem lasts
  * @param type such as broker_down
  * @param severity warning or critical
  * @param subject the id or name of the affected broker, topic, group or Connect cluster

@@ -37,10 +37,13 @@ public final class AlertPublisher {
     private static final int TIMEOUT_MS = 5_000;
     private static final int BYTES_MAX = 1 << 20;
 
-    /** With more, problems are not checked until the topic accepts writes again. */
+    /** Above this limit, problems are not checked until the topic accepts writes again. */
     private static final int UNSENT_MAX = 1_000;
 
-    /** A week of history, then the last event of each alert. One replica can report the others. */
+    /**
+     * Keeps a week of history, and then the last event of each alert. One in-sync replica suffices,
+     * so that the loss of the others can be reported.
+     */
     private static final Map<String, String> SETTINGS =
             Map.of(
                     "cleanup.policy", "compact",

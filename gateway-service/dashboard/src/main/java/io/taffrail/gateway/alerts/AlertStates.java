@@ -18,7 +18,7 @@ final class AlertStates {
         this.delayMs = delayMs;
     }
 
-    /** Applies an event that is in the topic already. */
+    /** Applies an event that is already in the topic. */
     void replay(AlertEvent event) {
         if (event.endedMs() == null) {
             firing.put(event.alert().id(), event);

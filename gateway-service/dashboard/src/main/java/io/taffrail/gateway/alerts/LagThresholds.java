@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How old the oldest unprocessed record of each group may be. */
+/** The maximum age of each group's oldest unprocessed record. */
 public record LagThresholds(Map<String, Long> msByGroup) {
 
     private static final String OTHER_GROUPS = "*";

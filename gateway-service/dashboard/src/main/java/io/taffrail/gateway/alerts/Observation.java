@@ -5,10 +5,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The problems at one time.
- *
- * @param isMeasured false for a problem whose absence means nothing: it could not be checked, or
- *     another one hides it
+ * The problems at one point in time.
+ * @param isMeasured false for a problem whose absence is inconclusive, because it could not be
+ * checked or another problem hides it
  */
 public record Observation(List<Alert> present, Predicate<Alert> isMeasured) {
 

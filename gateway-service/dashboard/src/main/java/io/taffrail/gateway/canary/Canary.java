@@ -1,18 +1,18 @@
 package io.taffrail.gateway.canary;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes a small record with acks=all to its own topic and reads it back, once a second. This
- * measures what users see: the time from a producer to a consumer, and for how many seconds no
- * record arrived. Metrics of single nodes do not show a broken network.
+ * measures what users see: the end-to-end latency, and the time during which no record arrived.
+ * Per-node metrics do not reveal a broken network.
  *
  * <p>Unavailable time starts at the last record that arrived, and is counted once the next one is
- * later than {@link #LATE_NS}. Before the first record nothing is counted.
+ * later than {@link #LATE_NS}. Nothing is counted before the first record.
  */
 public final class Canary {
 
@@ -27,7 +27,7 @@ public final class Canary {
     private final Clock clock;
     private final CanaryObserver observer;
 
-    // Guarded by this: ticks and answers come on different threads.
+    // Guarded by this, because ticks and responses arrive on different threads.
     private boolean hasComplained;
     private boolean isUnderWay;
     private long attempt;
@@ -49,7 +49,7 @@ public final class Canary {
         Rejected obstacle = records.obstacle();
         if (obstacle == null) {
             send(nowNs);
-        } else if (obstacle.reason() != Rejection.LEADER_NOT_AVAILABLE) {
+        } else if (obstacle.reason() != ErrorCode.LEADER_NOT_AVAILABLE) {
             complain(obstacle.message());
         }
     }

@@ -6,6 +6,6 @@ public interface CanaryObserver {
     /** A record was read back after this time. */
     void onCame(long tookNs);
 
-    /** No record arrived for this further time. */
+    /** No record arrived for this additional time. */
     void onLost(long ns);
 }

@@ -12,7 +12,7 @@ import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -59,8 +59,8 @@ public final class CanaryRecords {
     }
 
     /**
-     * Why no record can be written yet, or null when one can. Creates the topic when it is missing,
-     * with the reason LEADER_NOT_AVAILABLE until it exists. Any other reason needs an operator.
+     * Why no record can be written yet, or null. Creates a missing topic, and returns
+     * LEADER_NOT_AVAILABLE until it exists. Any other reason requires operator action.
      */
     @Nullable Rejected obstacle() {
         MetadataImage image = metadata.image();
@@ -69,25 +69,25 @@ public final class CanaryRecords {
             return topic.internal() ? null : notOurs();
         }
         if (image.brokers().isEmpty()) {
-            return new Rejected(Rejection.LEADER_NOT_AVAILABLE, "no broker is registered yet");
+            return new Rejected(ErrorCode.LEADER_NOT_AVAILABLE, "no broker is registered yet");
         }
         if (image.featureLevel(RulesLevels.FEATURE) < CanaryTopic.INTERNAL_FROM_LEVEL) {
             return tooEarly();
         }
         create();
         return new Rejected(
-                Rejection.LEADER_NOT_AVAILABLE, "topic " + CanaryTopic.NAME + " is being created");
+                ErrorCode.LEADER_NOT_AVAILABLE, "topic " + CanaryTopic.NAME + " is being created");
     }
 
     private static Rejected notOurs() {
         return new Rejected(
-                Rejection.TOPIC_ALREADY_EXISTS,
+                ErrorCode.TOPIC_ALREADY_EXISTS,
                 "topic " + CanaryTopic.NAME + " is a user topic: the canary does not write to it");
     }
 
     private static Rejected tooEarly() {
         return new Rejected(
-                Rejection.UNSUPPORTED_VERSION,
+                ErrorCode.UNSUPPORTED_VERSION,
                 "topic "
                         + CanaryTopic.NAME
                         + " requires "

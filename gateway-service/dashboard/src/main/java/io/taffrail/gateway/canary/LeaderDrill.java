@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.ClusterOperations.Move;
 import io.taffrail.gateway.link.ClusterOperations.Outcome;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -61,12 +61,11 @@ public final class LeaderDrill {
     }
 
     /**
-     * Refused with ELIGIBLE_LEADERS_NOT_AVAILABLE when no other replica can lead, with
-     * REASSIGNMENT_IN_PROGRESS during a reassignment, with LEADER_NOT_AVAILABLE when no record
-     * arrived before the move, with REQUEST_TIMED_OUT when the new leader did not appear or no
-     * record arrived through it, and like any leader election.
-     *
-     * @param operations of the user who moves the leader
+     * Runs the test. It is rejected with ELIGIBLE_LEADERS_NOT_AVAILABLE if no other replica can
+     * lead, REASSIGNMENT_IN_PROGRESS during a reassignment, LEADER_NOT_AVAILABLE if no record
+     * arrived before the move, REQUEST_TIMED_OUT if the new leader did not appear or no record
+     * arrived through it, or any error of a leader election.
+     * @param operations authorized as the user who moves the leader
      */
     public Answer<DrillReport> run(ClusterOperations operations) throws InterruptedException {
         return run(operations, (_, _) -> {});
@@ -81,7 +80,7 @@ public final class LeaderDrill {
             throws InterruptedException {
         if (!place.tryAcquire()) {
             return Answer.refused(
-                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "another failover test is running: retry in 2 s");
         }
         try {
@@ -92,7 +91,7 @@ public final class LeaderDrill {
             PartitionImage partition = partition();
             if (partition.isReassigning()) {
                 return Answer.refused(
-                        Rejection.REASSIGNMENT_IN_PROGRESS,
+                        ErrorCode.REASSIGNMENT_IN_PROGRESS,
                         CanaryRecords.PARTITION
                                 + " is being reassigned: wait for the reassignment, or cancel it");
             }
@@ -111,7 +110,7 @@ public final class LeaderDrill {
         long untilNs = clock.nanoTime() + TOPIC_NS_MAX;
         Rejected obstacle = records.obstacle();
         while (obstacle != null
-                && obstacle.reason() == Rejection.LEADER_NOT_AVAILABLE
+                && obstacle.reason() == ErrorCode.LEADER_NOT_AVAILABLE
                 && clock.nanoTime() - untilNs < 0) {
             pause(TOPIC_CHECK_NS);
             obstacle = records.obstacle();
@@ -147,8 +146,8 @@ public final class LeaderDrill {
     }
 
     /**
-     * The rule of the controllers. They refuse an election only after the replicas have been
-     * reordered.
+     * Repeats the controller's rule, because the controller would reject the election only after
+     * the replicas have been reordered.
      */
     private boolean canLead(PartitionImage partition, int id) {
         MetadataImage image = metadata.image();
@@ -161,7 +160,7 @@ public final class LeaderDrill {
 
     private static Rejected noOtherLeader(PartitionImage partition) {
         return new Rejected(
-                Rejection.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                 "%s has replicas %s, in-sync replicas %s and leader %d: the test needs another in-sync replica on a broker that is up and not drained"
                         .formatted(
                                 CanaryRecords.PARTITION,
@@ -210,7 +209,7 @@ public final class LeaderDrill {
 
     private static Rejected noRecordArrived(PartitionImage partition, int sent, long tookNs) {
         return new Rejected(
-                Rejection.LEADER_NOT_AVAILABLE,
+                ErrorCode.LEADER_NOT_AVAILABLE,
                 ("none of %d records arrived through %s in %d ms (leader %d, in-sync replicas %s): the leader"
                                 + " was not moved; check the brokers %s, then retry")
                         .formatted(
@@ -273,14 +272,14 @@ public final class LeaderDrill {
         };
     }
 
-    /** The controllers rebalance leaders by themselves, and may have elected it already. */
+    /** The controller's automatic leader rebalance may already have elected the replica. */
     private static boolean isReal(Rejected refused) {
-        return refused.reason() != Rejection.ELECTION_NOT_NEEDED;
+        return refused.reason() != ErrorCode.ELECTION_NOT_NEEDED;
     }
 
     private static Rejected timedOut(int from, int to, boolean isShown) {
         return new Rejected(
-                Rejection.REQUEST_TIMED_OUT,
+                ErrorCode.REQUEST_TIMED_OUT,
                 "the leader of %s did not move from broker %d to broker %d within %d s: %s; see the events"
                         .formatted(
                                 CanaryRecords.PARTITION,
@@ -293,8 +292,8 @@ public final class LeaderDrill {
     }
 
     /**
-     * A record that times out counts as failed, even if it arrives later: the next ones show when
-     * records arrive again.
+     * A record that times out counts as failed, even if it arrives later. The following records
+     * show when delivery resumes.
      */
     private void sendOne(int number, Arrivals arrivals) throws InterruptedException {
         long beganNs = clock.nanoTime();

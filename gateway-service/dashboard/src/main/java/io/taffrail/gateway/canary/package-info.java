@@ -1,7 +1,7 @@
 /**
- * Measures with records of its own that writing and reading work: once a second on the timer of the
- * canary, and during a failover test on the thread of its caller. Answers come on any thread.
- * Depends on the ports to the cluster, not on HTTP or WebSocket.
+ * Verifies writing and reading with synthetic records: once a second on the canary's timer, and
+ * during a failover test on the caller's thread. Responses arrive on any thread. Depends on the
+ * cluster client interfaces, not on HTTP or WebSocket.
  */
 @NullMarked
 package io.taffrail.gateway.canary;

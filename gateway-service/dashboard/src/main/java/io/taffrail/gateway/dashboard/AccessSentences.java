@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Changes of users, ACLs and quotas, each in one sentence. Pure. */
+/** Describes each change of a user, ACL or quota in one sentence. Pure. */
 final class AccessSentences {
 
     /** Audited operations, and changes of accounts. */
@@ -42,7 +42,7 @@ final class AccessSentences {
     private AccessSentences() {}
 
     /**
-     * @param name of the user, or whom a quota is for
+     * @param name the name of the user or quota entity
      * @return null for another kind of event
      */
     static @Nullable String of(String kind, String name, JsonNode before, JsonNode after) {

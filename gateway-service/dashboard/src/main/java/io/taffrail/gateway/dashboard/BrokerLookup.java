@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -45,7 +45,7 @@ final class BrokerLookup {
         if (node == null || node.role() != NodeRole.BROKER) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.RESOURCE_NOT_FOUND,
+                            ErrorCode.RESOURCE_NOT_FOUND,
                             "broker " + asked.id() + " is not registered"));
         }
         return sizes(asked.id())

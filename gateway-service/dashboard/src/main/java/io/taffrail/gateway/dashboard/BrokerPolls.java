@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the counters of each broker once per tick, with at most one request at a time. A broker
- * that does not answer delays no page: its last counters are shown for 5 seconds.
+ * Polls the counters of each broker once per tick, with at most one request in flight. An
+ * unresponsive broker delays no page, and its last counters are shown for 5 seconds.
  */
 final class BrokerPolls {
 
@@ -52,7 +52,7 @@ final class BrokerPolls {
         this.clock = clock;
     }
 
-    /** Any thread; never blocks. */
+    /** Thread-safe and non-blocking. */
     void tick() {
         MetadataImage image = metadata.image();
         Set<Integer> brokers =
@@ -72,7 +72,7 @@ final class BrokerPolls {
     private void ask(int id) {
         probe.refusedWrites(id)
                 .whenComplete((answer, _) ->
-                        // Writes that a silent broker refused are no news of now.
+                        // The earlier rejections of an unresponsive broker are stale.
                         refused.put(
                                 id,
                                 answer instanceof Answer.Given<List<RefusedWrites>> given
@@ -121,13 +121,13 @@ final class BrokerPolls {
         return sample == null || clock.nowMs() - sample.atMs() > SILENT_MS ? null : sample;
     }
 
-    /** The JVM and the requests of a broker; null when they are older than 5 seconds. */
+    /** A broker's JVM and request statistics; null if they are older than 5 seconds. */
     @Nullable StatsWindow stats(int brokerId) {
         StatsWindow window = stats.get(brokerId);
         return window == null || clock.nowMs() - window.atMs() > SILENT_MS ? null : window;
     }
 
-    /** The sum of all brokers that tell their rates; null when none does. */
+    /** The sum over all brokers that report rates; null if none does. */
     @Nullable Rates rates() {
         Rates sum = null;
         for (int id : samples.keySet()) {
@@ -140,14 +140,14 @@ final class BrokerPolls {
         return sum;
     }
 
-    /** What each broker refuses now; without those that refuse nothing. */
+    /** The writes that each broker is currently rejecting. Brokers without any are omitted. */
     Map<Integer, List<RefusedWrites>> refusedWrites() {
         Map<Integer, List<RefusedWrites>> now = new TreeMap<>(refused);
         now.values().removeIf(List::isEmpty);
         return now;
     }
 
-    /** How each broker compacts, with the logs that it cannot compact now. */
+    /** The compaction status of each broker, including the logs that it cannot compact. */
     Map<Integer, BrokerCompaction> compactions() {
         return new TreeMap<>(compactions);
     }

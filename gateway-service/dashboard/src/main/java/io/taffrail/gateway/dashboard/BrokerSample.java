@@ -11,11 +11,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters of a broker, with rates since the previous ones. Immutable.
- *
- * @param rates null before the second sample of a run of the broker
+ * A broker's counters, with the rates since the previous sample. Immutable.
+ * @param rates null until the second sample after a broker start
  * @param topics counters and rates of each topic; idle topics may be missing
- * @param atMs when this gateway received them, in milliseconds since 1970
+ * @param atMs when this gateway received them, in epoch milliseconds
  */
 record BrokerSample(
         BrokerCounters counters,
@@ -25,8 +24,7 @@ record BrokerSample(
 
     /**
      * The counters of a topic, on one broker or summed over several.
-     *
-     * @param sizeBytes of the logs of leaders
+     * @param sizeBytes the size of the leaders' logs
      */
     record TopicSample(
             long recordsIn,
@@ -61,7 +59,8 @@ record BrokerSample(
     static BrokerSample of(@Nullable BrokerSample before, BrokerCounters now, long nowMs) {
         BrokerCounters then = before == null ? null : before.counters;
         long tookMs = then == null ? 0 : now.stopwatchMs() - then.stopwatchMs();
-        // Counters that have fallen belong to a restarted broker: no rate before its second sample.
+        // Counters that have decreased mean a broker restart, so there is no rate until the next
+        // sample.
         boolean isComparable = then != null && tookMs > 0 && now.recordsIn() >= then.recordsIn();
         Rates rates =
                 then == null || !isComparable

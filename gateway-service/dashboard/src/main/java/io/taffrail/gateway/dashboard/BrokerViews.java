@@ -32,8 +32,9 @@ public final class BrokerViews {
             @Nullable Long sizeBytes) {}
 
     /**
-     * @param cpuPercent of one CPU in the last minute; null when not measured, as is the next
-     * @param gcPercent the share of the last minute that was spent on garbage collection
+     * @param cpuPercent the percentage of one CPU used in the last minute; null if not measured
+     * @param gcPercent the percentage of the last minute spent on garbage collection; null if not
+     * measured
      */
     public record BrokerJvm(
             long uptimeMs,
@@ -45,8 +46,7 @@ public final class BrokerViews {
 
     /**
      * The time from a request's last byte to its response, including waiting.
-     *
-     * @param maxMs of about the last two minutes
+     * @param maxMs the maximum over about the last two minutes
      */
     public record RequestTimes(String api, double perS, double meanMs, double maxMs) {}
 }

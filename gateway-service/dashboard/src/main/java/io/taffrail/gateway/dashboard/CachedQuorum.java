@@ -26,9 +26,8 @@ final class CachedQuorum {
     private record Known(CompletableFuture<QuorumAnswer> answer, long askedMs) {}
 
     /**
-     * The answer of the leading controller.
-     *
-     * @param quorum null without an answer
+     * The active controller's response.
+     * @param quorum null if there was no response
      */
     record QuorumAnswer(ClusterOperations.@Nullable Quorum quorum) {
 
@@ -90,7 +89,7 @@ final class CachedQuorum {
         this.clock = clock;
     }
 
-    /** The last answer while it is fresh; null when no page has asked for it lately. */
+    /** The last response while it is fresh; null if no page has requested it recently. */
     @Nullable QuorumAnswer last() {
         Known last = known;
         boolean isFresh = last != null && clock.nowMs() - last.askedMs <= SILENCE_MS_MAX;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Channel {
 
-    /** The largest page. */
+    /** The maximum page size. */
     int LIMIT_MAX = 1_000;
 
     record Overview() implements Channel {}
@@ -21,8 +21,7 @@ public sealed interface Channel {
 
     /**
      * A broker with a page of its replicas.
-     *
-     * @param q a part of the topic's name, in any case; empty for all
+     * @param q a case-insensitive substring of the topic's name; empty for all
      */
     record Broker(int id, String q, ReplicaSort sort, boolean isDescending, int offset, int limit)
             implements Channel {
@@ -40,8 +39,7 @@ public sealed interface Channel {
 
     /**
      * A page of topics.
-     *
-     * @param q a part of the name, in any case; empty for all
+     * @param q a case-insensitive substring of the name; empty for all
      * @param offset how many to skip
      * @param internal whether to include internal topics
      */
@@ -57,8 +55,7 @@ public sealed interface Channel {
 
     /**
      * A page of groups.
-     *
-     * @param q a part of the name, in any case; empty for all
+     * @param q a case-insensitive substring of the name; empty for all
      * @param offset how many to skip
      */
     record Groups(String q, GroupSort sort, boolean isDescending, int offset, int limit)
@@ -70,17 +67,16 @@ public sealed interface Channel {
 
     record Group(String name) implements Channel {}
 
-    /** What is open, and what it holds back. */
+    /** The open transactions, and the records that they block. */
     record Transactions() implements Channel {}
 
     /**
      * A page of events.
-     *
      * @param before only events with a lower index
      * @param type a type or a kind; empty for all
-     * @param q a part of the subject, the type or the principal; empty for all
-     * @param fromMs the earliest time, included
-     * @param toMs the latest time, excluded
+     * @param q a substring of the subject, the type or the principal; empty for all
+     * @param fromMs the earliest time, inclusive
+     * @param toMs the latest time, exclusive
      */
     record Events(long before, int limit, String type, String q, long fromMs, long toMs)
             implements Channel {
@@ -91,8 +87,7 @@ public sealed interface Channel {
 
     /**
      * Time series.
-     *
-     * @param names of the series; empty for those of the cluster and its brokers
+     * @param names the series; empty for those of the cluster and its brokers
      */
     record Series(Resolution resolution, List<String> names) implements Channel {
         private static final int NAMES_MAX = 50;
@@ -106,7 +101,7 @@ public sealed interface Channel {
         }
     }
 
-    /** Sort orders of topics; equal topics are sorted by name. */
+    /** Sort orders of topics. Ties are sorted by name. */
     enum TopicSort {
         NAME,
         PARTITIONS,
@@ -116,7 +111,7 @@ public sealed interface Channel {
         LAG
     }
 
-    /** Sort orders of groups; equal groups are sorted by name. */
+    /** Sort orders of groups. Ties are sorted by name. */
     enum GroupSort {
         NAME,
         LAG,
@@ -143,9 +138,9 @@ public sealed interface Channel {
     }
 
     /**
-     * @param channel its name, such as {@code topics}
-     * @param parameters of the query or the frame
-     * @throws BadChannel when the channel is unknown or a parameter is invalid
+     * @param channel the channel's name, such as {@code topics}
+     * @param parameters the parameters from the query string or WebSocket frame
+     * @throws BadChannel if the channel is unknown or a parameter is invalid
      */
     static Channel parse(String channel, Parameters parameters) {
         return switch (channel) {
@@ -216,7 +211,7 @@ public sealed interface Channel {
                 .toList();
     }
 
-    /** The parameters of a request, each as its text. */
+    /** The parameters of a request, as strings. */
     @FunctionalInterface
     interface Parameters {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The problems of the overview page as alerts, and which of them could be checked. */
+/** Converts the problems of the overview page to alerts, and determines which could be checked. */
 record ClusterAlerts(ClusterViewBuilder views, LagThresholds thresholds) {
 
     private static final String GROUP_LAG = "group_lag";

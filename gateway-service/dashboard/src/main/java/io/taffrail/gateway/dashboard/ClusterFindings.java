@@ -6,7 +6,7 @@ import io.taffrail.gateway.dashboard.ClusterViews.Disk;
 import io.taffrail.gateway.dashboard.Finding.Harm;
 import io.taffrail.gateway.dashboard.Finding.Page;
 import io.taffrail.kernel.config.ClusterSettings;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.NodeRole;
 import io.taffrail.protocol.wire.BrokerCompaction;
 import io.taffrail.protocol.wire.RefusedWrites;
@@ -22,25 +22,24 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what is wrong with nodes, disks and partitions, and says what to do. Pure. */
+/** Finds problems with nodes, disks and partitions, and their remedies. Pure. */
 final class ClusterFindings {
 
-    /** The event with which a broker's time without it begins. */
+    /** The history event that marks the start of a broker's downtime. */
     static final String WENT_DOWN = "NODE_FENCED";
 
     private static final int TOPICS_MAX = 3;
 
     /**
-     * What a gateway knows of the cluster.
-     *
-     * @param brokersUp how many there are
+     * A gateway's knowledge of the cluster.
+     * @param brokersUp the number of live brokers
      * @param down registered brokers that are down
-     * @param silent brokers that are up and do not answer this gateway
-     * @param quorum null while no page has asked for it
-     * @param refused the writes that each broker refuses now
-     * @param compactions how each broker compacts logs
-     * @param strays how many stray logs each broker has
-     * @param largestTopics of a broker, as far as the reader may know them
+     * @param silent live brokers that do not respond to this gateway
+     * @param quorum null until a page has requested it
+     * @param refused the writes that each broker is currently rejecting
+     * @param compactions the compaction status of each broker
+     * @param strays the number of stray logs on each broker
+     * @param largestTopics a broker's largest topics that the caller may describe
      */
     record Facts(
             ImageTally tally,
@@ -65,7 +64,7 @@ final class ClusterFindings {
         return "down/" + broker;
     }
 
-    /** In no order. */
+    /** Returns the findings, unordered. */
     static List<Finding> of(Facts facts) {
         var findings = new ClusterFindings(facts);
         findings.brokers();
@@ -241,11 +240,12 @@ final class ClusterFindings {
     }
 
     private static boolean isLackOfReplicas(RefusedWrites refused) {
-        return refused.reason().startsWith(Rejection.NOT_ENOUGH_REPLICAS.name());
+        return refused.reason().startsWith(ErrorCode.NOT_ENOUGH_REPLICAS.name());
     }
 
     /**
-     * A line for each broker whose disk takes no writes; the metadata tells of lacking replicas.
+     * Adds a finding for each broker whose disk rejects writes. A lack of replicas is reported from
+     * the metadata instead.
      */
     private Set<Integer> refusals() {
         Set<Integer> refusing = new HashSet<>();
@@ -261,7 +261,7 @@ final class ClusterFindings {
         return refusing;
     }
 
-    /** The message of the broker names the cause, and behind the first colon what to do. */
+    /** The broker's message has the cause before the first colon and the remedy after it. */
     private void refusal(int broker, List<RefusedWrites> refused) {
         RefusedWrites first = refused.getFirst();
         int at = first.message().indexOf(": ");
@@ -293,7 +293,7 @@ final class ClusterFindings {
                         Page.of("broker", broker)));
     }
 
-    /** What stands in parentheses at the end is for logs. */
+    /** Removes a trailing parenthetical, which is meant for logs. */
     private static String withoutDetail(String remedy) {
         int detail = remedy.lastIndexOf(" (");
         return detail > 0 && remedy.endsWith(")") ? remedy.substring(0, detail) : remedy;

@@ -54,7 +54,7 @@ record ClusterViewBuilder(
     static final String HTTP = "HTTP";
 
     /**
-     * @param times since when there has been each problem
+     * @param times the start time of each problem
      * @param listensOn the addresses that the listeners of this process are bound to
      */
     Overview overview(
@@ -94,7 +94,7 @@ record ClusterViewBuilder(
     }
 
     /**
-     * @param asked the state of the controllers; null while no page has asked for it
+     * @param asked the state of the controllers; null until a page has requested it
      */
     Diagnosis diagnosis(@Nullable QuorumAnswer asked) {
         return diagnosis(asked, _ -> true);

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON views of the cluster and its nodes. Offsets are text, times are milliseconds since 1970. */
+/**
+ * JSON views of the cluster and its nodes. Offsets are strings, and times are epoch milliseconds.
+ */
 public final class ClusterViews {
 
     private ClusterViews() {}
@@ -38,23 +40,21 @@ public final class ClusterViews {
      * @param level ok, warn or bad
      * @param problems how many of the sentences describe a problem
      * @param sentences the most severe first
-     * @param details what needs attention, one by one and the most harmful first; empty while all
-     *     is well
+     * @param details the individual problems, the most severe first; empty for a healthy cluster
      */
     public record Health(
             String level, int problems, List<String> sentences, List<Problem> details) {}
 
     /**
-     * Something that needs attention.
-     *
-     * @param level warn or bad; note for a group that may have been given up
+     * A problem that needs attention.
+     * @param level warn or bad; note for a group that may be abandoned
      * @param what such as {@code Broker 2 is down}
-     * @param sinceMs null when this gateway does not know it
-     * @param effect what it means for users
-     * @param advice what to do about it
-     * @param page that helps: broker, brokers, topic, topics, group, groups, queues, connectors,
-     *     topology or events
-     * @param name of that broker, topic or group; null for the other pages
+     * @param sinceMs null if this gateway does not know it
+     * @param effect the impact on users
+     * @param advice the remedy
+     * @param page the relevant page: broker, brokers, topic, topics, group, groups, queues,
+     * connectors, topology or events
+     * @param name the name of that broker, topic or group; null for the other pages
      */
     public record Problem(
             String level,
@@ -66,7 +66,7 @@ public final class ClusterViews {
             @Nullable String name) {}
 
     /**
-     * @param groups null while the coordinators do not answer
+     * @param groups null while the coordinators do not respond
      */
     public record Counts(
             int brokers,
@@ -82,17 +82,17 @@ public final class ClusterViews {
             @Nullable Integer groups) {}
 
     /**
-     * @param leader null without a leader, or when no controller answered
+     * @param leader null if there is no leader, or no controller responded
      */
     public record Quorum(@Nullable Integer leader, int term, Map<Integer, Voter> voters) {}
 
     /**
-     * @param lagRecords entries of the metadata log that it has not replicated; null when unknown
-     * @param lastCaughtUpMs when it had no lag, in steps of 10 s; null when unknown
+     * @param lagRecords the metadata log entries that it has not replicated; null if unknown
+     * @param lastCaughtUpMs when it last had no lag, in steps of 10 s; null if unknown
      */
     public record Voter(@Nullable Long lagRecords, @Nullable Long lastCaughtUpMs) {}
 
-    /** What flows through brokers; null where none of them has told it yet. */
+    /** Broker throughput. The values are null until a broker has reported them. */
     public record Throughput(
             @Nullable Double recordsInPerS,
             @Nullable Double bytesInPerS,
@@ -117,7 +117,7 @@ public final class ClusterViews {
                     bytesOutPerS + more.bytesOutPerS);
         }
 
-        /** Rounded to tenths: smaller changes are not sent. */
+        /** Rounded to tenths, so that smaller changes are not sent. */
         Rates rounded() {
             return new Rates(
                     Rounding.tenths(recordsInPerS),
@@ -127,8 +127,8 @@ public final class ClusterViews {
     }
 
     /**
-     * @param seconds null when it is not known
-     * @param members of the group
+     * @param seconds null if unknown
+     * @param members the group's member count
      */
     public record WorstLag(
             String group,
@@ -140,7 +140,7 @@ public final class ClusterViews {
 
     /**
      * @param usableBytes rounded to MiB, so that not every append is sent as a change
-     * @param logBytes of all logs
+     * @param logBytes the size of all logs
      */
     public record Disk(long totalBytes, long usableBytes, long logBytes, boolean offline) {}
 
@@ -162,11 +162,11 @@ public final class ClusterViews {
 
     /**
      * @param state up, fenced, draining or stopping
-     * @param epoch of its registration: the index of the metadata log
-     * @param leaders partitions that it leads
-     * @param replicas partitions that it has a copy of
-     * @param recordsInPerS null while it does not tell its counters, as are the other rates
-     * @param sinceMs since when it has been in that state, as seen by this gateway
+     * @param epoch the broker epoch, which is the metadata log index of its registration
+     * @param leaders the number of partitions that it leads
+     * @param replicas the number of replicas that it hosts
+     * @param recordsInPerS null while it does not report its counters, like the other rates
+     * @param sinceMs when it entered that state, as seen by this gateway
      */
     public record Broker(
             @Nullable String host,
@@ -183,8 +183,8 @@ public final class ClusterViews {
             long sinceMs) {}
 
     /**
-     * @param host of its listener for Kafka clients; null without one
-     * @param coordinates partitions of {@code __consumer_offsets} that it coordinates
+     * @param host the host of its Kafka listener; null without one
+     * @param coordinates the number of {@code __consumer_offsets} partitions that it coordinates
      */
     public record Gateway(
             @Nullable String host,

@@ -36,22 +36,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers every request of the dashboard for a view. Counters of the brokers are polled once a
- * second, with one request to each broker. All other data is requested while a page shows it, once
- * for all pages that show the same.
+ * Serves all dashboard views. Broker counters are polled once a second, with one request to each
+ * broker. All other data is requested only while a page shows it, and is shared between pages.
  */
 public final class Dashboard {
 
-    /** The oldest group data that a page of groups shows. */
+    /** The maximum age of group data on a group page. */
     private static final long GROUPS_AGE_MS = 900;
 
-    /** The oldest group data that other pages show: they do not wait for newer data. */
+    /** The maximum age of group data on other pages, which do not wait for newer data. */
     private static final long GROUPS_AGE_MS_MAX = 15_000;
 
-    /** For the series, which are recorded without an open page too. */
+    /** The maximum age of group data for the series, which are recorded even if no page is open. */
     private static final long UNWATCHED_GROUPS_AGE_MS = 10_000;
 
-    /** The overview is most needed without a controller, so it does not wait longer for one. */
+    /**
+     * The wait for a controller is short, because the overview is most needed when there is none.
+     */
     static final long CONTROLLER_MS_MAX = 2_000;
 
     private static final int OVERVIEW_EVENTS = 20;
@@ -91,8 +92,8 @@ public final class Dashboard {
             TransactionDirectory transactions) {}
 
     /**
-     * @param partitionsMax topics with more partitions show only the offsets of open logs: asking
-     *     for an end offset opens the log
+     * @param partitionsMax topics with more partitions show only the offsets of open logs, because
+     * requesting an end offset opens the log
      * @param readsMax how many records one snapshot may read for their timestamps
      * @param listensOn the addresses that the listeners of this process are bound to
      */
@@ -140,7 +141,7 @@ public final class Dashboard {
             long nowMs = clock.nowMs();
             states.update(metadata.image(), nowMs);
             recorder.record(tally(), brokers, groups.last(), nowMs);
-            // Also while no page is open, so that the next one can tell since when.
+            // Runs even if no page is open, so that the next page can show when each problem began.
             var views = views(new QuorumAnswer(null), groups.last());
             problemTimes.update(views.diagnosis(quorum.last()).keys(), nowMs);
             if (problemTimes.hasOlder() && hasAskedSince.compareAndSet(false, true)) {
@@ -151,12 +152,16 @@ public final class Dashboard {
         }
     }
 
-    /** When the brokers went down that were down before this gateway started; asked once. */
+    /**
+     * Queries the history, once, for the fencing times of brokers that were down before this
+     * gateway started.
+     */
     private void askSince() {
         history.lines(newestOf(ClusterFindings.WENT_DOWN))
                 .thenAccept(answer -> {
                     if (answer instanceof Answer.Given<List<HistoryLine>> given) {
-                        // The newest first: a broker may have been down before.
+                        // The newest event comes first and is used, because a broker may have been
+                        // down earlier too.
                         given.value()
                                 .forEach(line ->
                                         problemTimes.learn(
@@ -170,12 +175,12 @@ public final class Dashboard {
         return new HistoryQuery(Long.MAX_VALUE, -1, HISTORY_LINES, type, null, 0, Long.MAX_VALUE);
     }
 
-    /** The end of the last point of these series, in milliseconds since 1970. */
+    /** The end of the last point of these series, in epoch milliseconds. */
     public long endMs(Channel.Series asked) {
         return book.endMs(asked.resolution());
     }
 
-    /** These series from their first point on. */
+    /** All points of these series. */
     public SeriesView whole(Channel.Series asked) {
         return book.whole(asked.resolution(), names(asked));
     }
@@ -190,8 +195,8 @@ public final class Dashboard {
     }
 
     /**
-     * Builds a view of what the caller may know. Completes on any thread; the view is serialized as
-     * JSON.
+     * Builds a view of the data that the caller may see. Completes on any thread. The view is
+     * serialized as JSON.
      */
     public CompletableFuture<? extends Answer<?>> view(Channel channel, CallerAccess caller) {
         Rejected objection = ViewRights.objection(channel, caller);
@@ -280,7 +285,8 @@ public final class Dashboard {
     }
 
     /**
-     * Where a transaction can hang and matter. A query for any other partition would open its log.
+     * The partitions in which a hanging transaction would matter. Querying any other partition
+     * would open its log.
      */
     private Collection<TopicPartition> partitionsInUse(@Nullable GroupSnapshot snapshot) {
         MetadataImage image = metadata.image();
@@ -307,7 +313,7 @@ public final class Dashboard {
         return Stream.concat(consumed, written).distinct().limit(partitionsMax).toList();
     }
 
-    /** The last known events while no controller answers. */
+    /** Falls back to the last known events if no controller responds. */
     private List<HistoryLine> eventsOf(@Nullable Answer<List<HistoryLine>> answer) {
         if (answer instanceof Answer.Given<List<HistoryLine>> given) {
             lastEvents = given.value();
@@ -329,7 +335,7 @@ public final class Dashboard {
     }
 
     /**
-     * Asks for one more event than a page shows, to know whether there are older ones. At the
+     * Requests one more event than a page shows, to detect whether there are older ones. At the
      * controller's limit, a full page counts as having older ones.
      */
     private static HistoryQuery query(Channel.Events asked) {
@@ -343,7 +349,9 @@ public final class Dashboard {
                 asked.toMs());
     }
 
-    /** The groups, or null when their coordinators do not answer: topics are shown without them. */
+    /**
+     * The groups, or null if their coordinators do not respond. Topics are then shown without them.
+     */
     private CompletableFuture<@Nullable GroupSnapshot> newestGroups() {
         return groups.atOnce(GROUPS_AGE_MS_MAX, GROUPS_AGE_MS)
                 .handle((answer, _) ->

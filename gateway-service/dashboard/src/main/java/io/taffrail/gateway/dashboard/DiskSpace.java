@@ -15,7 +15,7 @@ final class DiskSpace {
 
     private DiskSpace() {}
 
-    /** False also where the space is not known. */
+    /** False if the space is unknown. */
     static boolean isAlmostFull(Disk disk) {
         return disk.totalBytes() > 0 && percentLeft(disk) < PERCENT_LEFT_MIN;
     }
@@ -25,10 +25,9 @@ final class DiskSpace {
     }
 
     /**
-     * The topics that take the most space on a broker, largest first. Brokers report only what they
-     * lead, so the partitions of a topic are assumed to be equally large.
-     *
-     * @param sizeBytes of one replica of every partition of a topic
+     * The topics that use the most space on a broker, largest first. Brokers report only the
+     * partitions that they lead, so all partitions of a topic are assumed to be equally large.
+     * @param sizeBytes a topic's size, counting one replica of each partition
      */
     static List<String> largestTopics(
             Stream<TopicImage> topics, int broker, ToLongFunction<String> sizeBytes) {

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.dashboard;
 
-/** Durations for people, in their largest unit. */
+/** Formats durations for display, in a single unit. */
 final class Durations {
 
     private Durations() {}

@@ -49,7 +49,7 @@ final class EventSentences {
 
     private static final String OTHER_KIND = "admin";
 
-    /** An empty text: the sentence says it already. */
+    /** An empty string means that the sentence already implies the reason. */
     private static final Map<String, String> REASONS =
             Map.ofEntries(
                     Map.entry("LEADER_FENCED", "broker down"),

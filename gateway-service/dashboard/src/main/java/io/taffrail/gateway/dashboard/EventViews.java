@@ -16,7 +16,7 @@ public final class EventViews {
     public record EventPage(List<Event> items, boolean more) {}
 
     /**
-     * @param index rises with time; text, since it has 64 bits
+     * @param index increases over time; a string, because it has 64 bits
      * @param type such as {@code LEADER_CHANGED}
      * @param kind election, isr, node, config, topic, group, admin or quorum
      * @param subject the resource that changed, such as {@code orders-0} or {@code broker 2}

@@ -6,15 +6,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A problem, and how it ranks among others.
- *
- * @param key the same as long as the problem lasts
- * @param brief a part of the sentence on the health of the cluster; empty where that sentence
- *     counts such problems by itself
+ * A problem and its severity.
+ * @param key stable for as long as the problem lasts
+ * @param brief its phrase in the cluster's health summary; empty if the summary counts such
+ * problems itself
  */
 record Finding(Harm harm, String key, String brief, Problem problem) {
 
-    /** What a problem does to users, the worst first. */
+    /** The impact of a problem on users, the most severe first. */
     enum Harm {
         NOTHING_WORKS("bad"),
         PARTITIONS_OFFLINE("bad"),
@@ -47,7 +46,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
         }
     }
 
-    /** The page that helps, and the name of what it shows. */
+    /** The relevant dashboard page, and the name of the resource that it shows. */
     record Page(String kind, @Nullable String name) {
 
         static Page of(String kind) {
@@ -110,7 +109,7 @@ record Finding(Harm harm, String key, String brief, Problem problem) {
         return harm != Harm.GROUP_IDLE;
     }
 
-    /** With the time from the gateway's memory where the problem itself does not tell it. */
+    /** The problem with the start time that the gateway recorded, unless it has its own. */
     Problem since(@Nullable Long rememberedMs) {
         return problem.sinceMs() != null || rememberedMs == null
                 ? problem

@@ -13,26 +13,29 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out why a group is behind, or what else is wrong with it. Pure. */
+/** Diagnoses why a group is lagging, and its other problems. Pure. */
 final class GroupFindings {
 
-    /** The lag that everybody accepts. */
+    /** A smaller lag is not reported. */
     static final double LAG_S_MIN = 10;
 
     private static final int TIMEOUTS_MIN = 3;
 
-    /** A deployment restarts every consumer once, which is no fault. */
+    /** A deployment restarts every consumer once, which is not a problem. */
     private static final int REBALANCES_MIN = 10;
 
-    /** A group that has been quiet for so long has come to rest. */
+    /** A group without a rebalance for this long counts as stable. */
     private static final long RESTLESS_MS = 6 * 60_000;
 
-    /** Consumers commit every few seconds, so their rate is not exact. */
+    /**
+     * The tolerance for comparing rates. Consumers commit only every few seconds, so their rate is
+     * approximate.
+     */
     private static final double SWAYING_SHARE = 0.05;
 
     private GroupFindings() {}
 
-    /** In no order. */
+    /** Returns the findings, unordered. */
     static List<Finding> of(Collection<GroupEntry> groups) {
         return groups.stream().map(GroupFindings::of).filter(Objects::nonNull).toList();
     }
@@ -110,7 +113,7 @@ final class GroupFindings {
                 advice);
     }
 
-    /** A coordinator remembers 50 of them. */
+    /** A coordinator retains at most 50 rebalances. */
     private static String times(int count) {
         return count >= 50 ? "more than 50" : Integer.toString(count);
     }

@@ -8,15 +8,15 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.GroupDirectory.Standing;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes one group: asks its coordinator for members and offsets, and the leaders of its
- * partitions for the lag.
+ * Describes one group. It queries the coordinator for members and offsets, and the partition
+ * leaders for the lag.
  */
 final class GroupLookup {
 
@@ -40,12 +40,12 @@ final class GroupLookup {
     }
 
     /**
-     * @param snapshot the last one, or null
+     * @param snapshot the last snapshot, or null
      */
     CompletableFuture<Answer<GroupDetail>> detail(String name, @Nullable GroupSnapshot snapshot) {
         GroupEntry entry = snapshot == null ? null : snapshot.groups().get(name);
         Answer<Standing> unknown =
-                Answer.refused(Rejection.GROUP_ID_NOT_FOUND, "group " + name + " does not exist");
+                Answer.refused(ErrorCode.GROUP_ID_NOT_FOUND, "group " + name + " does not exist");
         return directory
                 .standings(List.of(name))
                 .thenCompose(answers ->

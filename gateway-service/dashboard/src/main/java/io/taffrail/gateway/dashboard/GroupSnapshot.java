@@ -37,13 +37,12 @@ record GroupSnapshot(
 
     /**
      * A group.
-     *
-     * @param description null when the coordinator did not answer or the group was not measured
+     * @param description null if the coordinator did not respond or the group was not measured
      * @param isComplete whether the lags include every partition of the group
-     * @param paces of each partition
-     * @param emptySinceMs when its last member left, or null when it has members or has had none as
-     *     long as this gateway remembers
-     * @param rebalances null when its coordinator remembers none
+     * @param paces the progress rates of each partition
+     * @param emptySinceMs when its last member left; null if it has members, or this gateway has
+     * never seen any
+     * @param rebalances null if its coordinator has recorded none
      */
     record GroupEntry(
             Listed listed,
@@ -55,7 +54,7 @@ record GroupSnapshot(
             @Nullable GroupRebalances rebalances,
             long atMs) {
 
-        /** After so long without members the group counts as given up. */
+        /** A group without members for this long counts as abandoned. */
         private static final long GIVEN_UP_S = 3_600;
 
         static GroupEntry of(
@@ -118,7 +117,9 @@ record GroupSnapshot(
                     && (emptySinceMs == null || atMs - emptySinceMs >= GIVEN_UP_S * 1_000);
         }
 
-        /** Whether a member reads the partition and has committed nothing for a minute. */
+        /**
+         * Whether the partition is assigned to a member that has committed nothing for a minute.
+         */
         boolean isStuck(Lag lag) {
             PartitionPace pace = paces.get(lag.partition());
             return pace != null
@@ -128,7 +129,7 @@ record GroupSnapshot(
                     && description.owner(lag.partition()) != null;
         }
 
-        /** Also true before the partition has been watched for long enough to tell. */
+        /** Also true until the partition has been observed for long enough to decide. */
         boolean mayBeStuck(Lag lag) {
             PartitionPace pace = paces.get(lag.partition());
             return pace != null
@@ -143,12 +144,12 @@ record GroupSnapshot(
             return pace == null ? atMs : pace.stillSinceMs();
         }
 
-        /** Records that it reads per second, in all partitions; null when not measured yet. */
+        /** The records consumed per second in all partitions; null if not measured yet. */
         @Nullable Double readPerS() {
             return sum(PartitionPace::readPerS);
         }
 
-        /** Records that producers write to its partitions per second; null as above. */
+        /** The records produced to its partitions per second; null if not measured yet. */
         @Nullable Double writtenPerS() {
             return sum(PartitionPace::writtenPerS);
         }
@@ -177,7 +178,7 @@ record GroupSnapshot(
             GroupEntry group, boolean isGivenUp, Lag lag, @Nullable Double seconds) {}
 
     /**
-     * @param before the snapshot before this one, for what only time tells; null for the first
+     * @param before the previous snapshot, for rates and durations; null for the first
      */
     static GroupSnapshot of(
             @Nullable GroupSnapshot before,
@@ -203,8 +204,8 @@ record GroupSnapshot(
                             rebalancesOf.get(each.group()),
                             nowMs));
         }
-        // The highest lag in seconds first; without a known time, the most records. Groups that
-        // count as given up come last.
+        // Sorted by descending lag in seconds, or in records if the time is unknown. Abandoned
+        // groups come last.
         List<GroupLag> lagging =
                 groups.values().stream()
                         .flatMap(GroupSnapshot::lagging)
@@ -245,7 +246,7 @@ record GroupSnapshot(
                 lagging.group().members());
     }
 
-    /** Whether every group was measured. The snapshot with time 0 stands for none. */
+    /** Whether every group was measured. A snapshot with time 0 is a placeholder for none. */
     boolean isComplete() {
         return atMs != 0 && groups.values().stream().allMatch(GroupEntry::isMeasured);
     }

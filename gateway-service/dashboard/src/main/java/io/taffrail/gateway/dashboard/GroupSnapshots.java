@@ -28,7 +28,7 @@ final class GroupSnapshots {
      */
     static final int GROUPS_MAX = 1_000;
 
-    /** How long the last snapshot is used while coordinators do not answer. */
+    /** How long the last snapshot is used while coordinators do not respond. */
     private static final long STALE_MS_MAX = 30_000;
 
     private final GroupDirectory directory;
@@ -70,7 +70,7 @@ final class GroupSnapshots {
                 : fresh;
     }
 
-    /** A snapshot that is at most so many milliseconds old. */
+    /** A snapshot of at most the given age. */
     CompletableFuture<Answer<GroupSnapshot>> notOlderThan(long ageMs) {
         GroupSnapshot known = newest;
         if (known != null && clock.nowMs() - known.atMs() <= ageMs) {
@@ -97,7 +97,7 @@ final class GroupSnapshots {
         return round;
     }
 
-    /** Turns an exception into a failed future, so that the snapshot ends. */
+    /** Turns an exception into a failed future, so that the round completes. */
     private CompletableFuture<Answer<GroupSnapshot>> begin() {
         try {
             return measure();
@@ -149,7 +149,7 @@ final class GroupSnapshots {
                                                             standing.committed())
                                                     .withWholeTopics(metadata.image())));
                     return lags.of(progress, List.of(), readsMax)
-                            // Off the connection's thread: there may be many groups.
+                            // Runs off the connection's thread, because there may be many groups.
                             .thenCombineAsync(
                                     directory.rebalances(),
                                     (round, rebalances) ->

@@ -72,8 +72,9 @@ final class GroupViewBuilder {
     }
 
     /**
-     * @param unavailable the group's other partitions
-     * @param entry of the last snapshot, which knows what only time tells; null without one
+     * @param unavailable the group's partitions whose lag is unknown
+     * @param entry the group in the last snapshot, which has its rates and durations; null without
+     * one
      * @param nowMs when the lags were measured
      */
     static GroupDetail detail(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON views of consumer groups. Offsets are text. */
+/** JSON views of consumer groups. Offsets are strings. */
 public final class GroupViews {
 
     private GroupViews() {}
@@ -34,17 +34,16 @@ public final class GroupViews {
             List<String> topics) {}
 
     /**
-     * @param epoch null when the coordinator does not report it
+     * @param epoch null if the coordinator does not report it
      * @param assignor empty without one
-     * @param standing why the group is behind, or what else is wrong with it; null while it keeps
-     *     up
-     * @param readPerS records that it reads per second, by its committed offsets of the last half
-     *     minute; null when not measured yet
-     * @param writtenPerS records that producers write to its partitions per second
-     * @param measured false if the last snapshot did not measure the group, so that its standing
-     *     and rates are unknown
+     * @param standing why the group is lagging, or its other problem; null while it keeps up
+     * @param readPerS the records consumed per second, from its committed offsets of the last 30
+     * seconds; null if not measured yet
+     * @param writtenPerS the records produced to its partitions per second
+     * @param measured false if the last snapshot did not measure the group, so that its status and
+     * rates are unknown
      * @param complete false if a partition is unavailable
-     * @param hasHiddenTopics whether partitions are omitted that the caller may not describe
+     * @param hasHiddenTopics whether partitions that the caller may not describe are omitted
      */
     public record GroupDetail(
             String group,
@@ -73,14 +72,13 @@ public final class GroupViews {
             Map<String, List<Integer>> assigned) {}
 
     /**
-     * The offset and the lag of the group in a partition.
-     *
+     * The group's offset and lag in a partition.
      * @param committed the committed offset, or null
      * @param start null while the partition is unavailable; likewise {@code end} and {@code
-     *     records}
+     * records}
      * @param member the member that the partition is assigned to, or null
      * @param stuckSinceMs since when that member has committed nothing although there are records
-     *     to read; null while it goes on
+     * to read; null while it makes progress
      */
     public record Position(
             String topic,

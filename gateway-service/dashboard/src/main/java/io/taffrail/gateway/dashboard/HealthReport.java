@@ -13,15 +13,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The health of the cluster: in sentences, and problem by problem. Pure. */
+/** The health of the cluster, as summary sentences and as individual problems. Pure. */
 final class HealthReport {
 
-    /** As many groups with problems have a line of their own. */
+    /** The maximum number of groups whose problems are listed individually. */
     private static final int GROUPS_MAX = 5;
 
     private HealthReport() {}
 
-    /** All problems, the most harmful first. */
+    /** All problems, the most severe first. */
     static List<Finding> findings(
             Facts facts, Collection<GroupEntry> groups, List<Finding> transactions) {
         return Stream.of(ClusterFindings.of(facts), GroupFindings.of(groups), transactions)
@@ -33,8 +33,8 @@ final class HealthReport {
     }
 
     /**
-     * @param findings in their order
-     * @param times since when there has been each
+     * @param findings sorted by severity
+     * @param times the start time of each problem
      */
     static Health of(Facts facts, Counts counts, List<Finding> findings, ProblemTimes times) {
         Health inSentences =

@@ -22,9 +22,9 @@ final class HealthSentences {
 
     /**
      * @param downBrokers registered brokers that are down
-     * @param silentBrokers brokers that are up and do not answer this gateway
-     * @param hasQuorum whether the controllers have a leader that answers
-     * @param others what is wrong with writes and groups, the most harmful first
+     * @param silentBrokers live brokers that do not respond to this gateway
+     * @param hasQuorum whether the controllers have a leader that responds
+     * @param others the problems of writes and groups, the most severe first
      */
     static Health of(
             Counts counts,

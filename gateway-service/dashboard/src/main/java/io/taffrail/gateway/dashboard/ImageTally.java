@@ -13,17 +13,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts of a metadata image. They are made in one pass over all partitions, and kept while the
- * image is the newest.
- *
+ * Counts derived from a metadata image in one pass over all partitions, and cached until the image
+ * changes.
  * @param troubled topics with offline or under-replicated partitions
- * @param leaders partitions that each broker leads
- * @param replicas partitions that each broker has a replica of
- * @param coordinated partitions of {@code __consumer_offsets} that each gateway coordinates
- * @param topics without internal ones
+ * @param leaders the number of partitions that each broker leads
+ * @param replicas the number of replicas on each broker
+ * @param coordinated the number of {@code __consumer_offsets} partitions that each gateway
+ * coordinates
+ * @param topics excluding internal topics
  * @param withoutLeader the offline partitions, with all of their replicas
- * @param belowMinimum the partitions below {@code min.insync.replicas}, with what they lack
- * @param missing how many partitions with a leader lack the replica of each broker in their ISR
+ * @param belowMinimum the partitions below {@code min.insync.replicas}, with their out-of-sync
+ * replicas
+ * @param missing for each broker, the number of online partitions on which its replica is out of
+ * sync
  */
 record ImageTally(
         MetadataImage image,

@@ -7,8 +7,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Computes the merge patch (RFC 7396) from one document to another. A null member equals a missing
- * one, since a patch cannot tell them apart. Arrays are replaced as a whole.
+ * Computes the merge patch (RFC 7396) from one document to another. A null field equals a missing
+ * one, because a patch cannot distinguish them. Arrays are replaced as a whole.
  */
 public final class MergePatch {
 

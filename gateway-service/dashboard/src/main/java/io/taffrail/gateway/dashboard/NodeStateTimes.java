@@ -5,9 +5,7 @@ import io.taffrail.kernel.metadata.NodeImage;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Remembers since when each node has been in its state. The metadata has only the present state.
- */
+/** Tracks when each node entered its state, because the metadata has only the current state. */
 final class NodeStateTimes {
 
     private static final long SETTLED_MS = 5_000;
@@ -16,7 +14,7 @@ final class NodeStateTimes {
 
     private record Seen(long epoch, String state, long sinceMs) {}
 
-    /** Notes the states in an image; called on each tick. */
+    /** Records the states in an image. Called on each tick. */
     void update(MetadataImage image, long nowMs) {
         seen.keySet().removeIf(id -> image.node(id) == null);
         for (NodeImage node : image.nodes()) {
@@ -37,7 +35,7 @@ final class NodeStateTimes {
         return known == null ? nowMs : known.sinceMs;
     }
 
-    /** Whether the node has been in its state long enough to have answered a request. */
+    /** Whether the node has been in its state for long enough to have responded to a request. */
     boolean isSettled(NodeImage node, long nowMs) {
         return nowMs - sinceMs(node, nowMs) > SETTLED_MS;
     }

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lists the listeners that other machines can reach and that let clients in that have not signed
- * in, as far as this gateway knows. Its own are judged by the address that they are bound to, those
- * of other nodes by the address that they advertise. A listener of another node that is bound to
- * every address and advertises localhost is therefore missing here; its node logs it. Pure.
+ * Lists the listeners that other machines can reach and that accept unauthenticated clients, as far
+ * as this gateway knows. Its own are checked by their bound address, and those of other nodes by
+ * their advertised address. Another node's listener that is bound to every address but advertises
+ * localhost is therefore missed; that node logs it. Pure.
  */
 public final class OpenListeners {
 
@@ -26,9 +26,8 @@ public final class OpenListeners {
     /**
      * The addresses that the listeners of this process are bound to. They may differ from the
      * advertised ones.
-     *
-     * @param nodeId of this gateway
-     * @param strangers which listeners let them in
+     * @param nodeId this gateway's id
+     * @param strangers which listeners accept unauthenticated clients
      */
     public record Bound(int nodeId, String httpHost, String kafkaHost, Strangers strangers) {
 
@@ -41,7 +40,7 @@ public final class OpenListeners {
         }
     }
 
-    /** Each as text, such as {@code gateway 1000: HTTP at 0.0.0.0:8080}. */
+    /** Describes each open listener, such as {@code gateway 1000: HTTP at 0.0.0.0:8080}. */
     static List<String> of(MetadataImage image, Map<Integer, Controller> controllers, Bound own) {
         List<String> open = new ArrayList<>();
         if (own.strangers().getInAmongControllers()) {

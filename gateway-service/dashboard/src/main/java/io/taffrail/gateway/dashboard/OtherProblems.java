@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The problems that the dashboard does not find itself: those of queues and of connectors. */
+/** The problems that are measured outside the dashboard: those of queues and connectors. */
 public final class OtherProblems {
 
     private static final long AGE_MS_MAX = 1_000;

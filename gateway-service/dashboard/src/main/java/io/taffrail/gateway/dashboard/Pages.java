@@ -17,8 +17,8 @@ final class Pages {
     record Cut<T>(int total, List<T> items) {}
 
     /**
-     * @param q a part of the name, in any case
-     * @param order null for the order of names
+     * @param q a case-insensitive substring of the name
+     * @param order the sort order; ties are sorted by name
      */
     static <T> Cut<T> of(
             Stream<T> all,

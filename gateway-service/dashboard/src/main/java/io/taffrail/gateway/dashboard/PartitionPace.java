@@ -4,14 +4,13 @@ import io.taffrail.gateway.lag.Lag;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast a group reads a partition and producers write it, from the offsets of several snapshots.
+ * The consume and produce rates of a group's partition, from the offsets of several snapshots.
  * Immutable.
- *
- * @param from the rates begin there, 30 to 60 seconds before {@code last}
+ * @param from the start of the rate window, 30 to 60 seconds before {@code last}
  * @param next replaces {@code from} when it is old enough
  * @param stillSinceMs since when nothing was committed although there were records to read
- * @param hasUnread whether records are known to be unread. Without a commit, only those that arrive
- *     while a member has the partition are
+ * @param hasUnread whether records are known to be unread. Without a commit, only records that
+ * arrive while the partition is assigned count
  */
 record PartitionPace(Mark from, Mark next, Mark last, long stillSinceMs, boolean hasUnread) {
 
@@ -20,13 +19,13 @@ record PartitionPace(Mark from, Mark next, Mark last, long stillSinceMs, boolean
 
     private static final long WINDOW_MS_MIN = 10_000;
 
-    /** A batch of records may take a consumer so long. */
+    /** A consumer may need this long to process one batch. */
     private static final long STUCK_MS = 60_000;
 
     record Mark(long nextOffset, long endOffset, boolean isAssigned, long atMs) {}
 
     /**
-     * @param before of the previous snapshot; null in the first
+     * @param before the value in the previous snapshot; null in the first
      */
     static PartitionPace of(
             @Nullable PartitionPace before, Lag lag, boolean isAssigned, long nowMs) {
@@ -50,7 +49,7 @@ record PartitionPace(Mark from, Mark next, Mark last, long stillSinceMs, boolean
                 hasUnread);
     }
 
-    /** Whether the rates are known by now. */
+    /** Whether the window is long enough for the rates to be known. */
     boolean isMeasured() {
         return last.atMs - from.atMs >= WINDOW_MS_MIN;
     }

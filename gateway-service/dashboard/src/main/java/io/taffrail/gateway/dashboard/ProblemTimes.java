@@ -6,12 +6,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers since when there has been each problem, by its key. Of a problem that is older than
- * this gateway the cluster's history may know more.
+ * Tracks when each problem began, by its key. For a problem that predates this gateway, the
+ * cluster's history may have the time.
  */
 final class ProblemTimes {
 
-    /** So long after its start a gateway may still be learning of what was there before. */
+    /** Problems found within this time after startup may predate the gateway. */
     private static final long LEARNING_MS = 10_000;
 
     private static final long UNKNOWN = -1;
@@ -19,7 +19,7 @@ final class ProblemTimes {
     private final Map<String, Long> since = new ConcurrentHashMap<>();
     private volatile long beganMs = UNKNOWN;
 
-    /** Notes the problems that there are now; called on each tick. */
+    /** Records the current problems. Called on each tick. */
     void update(Collection<String> keys, long nowMs) {
         if (beganMs == UNKNOWN) {
             beganMs = nowMs;
@@ -29,12 +29,12 @@ final class ProblemTimes {
         keys.forEach(key -> since.putIfAbsent(key, isLearning ? UNKNOWN : nowMs));
     }
 
-    /** Whether there is a problem that is older than this gateway. */
+    /** Whether a problem predates this gateway and has no known start time. */
     boolean hasOlder() {
         return since.containsValue(UNKNOWN);
     }
 
-    /** Takes the time from the cluster's history, unless the time is known. */
+    /** Sets a start time from the cluster's history, unless it is already known. */
     void learn(String key, long sinceMs) {
         since.replace(key, UNKNOWN, sinceMs);
     }

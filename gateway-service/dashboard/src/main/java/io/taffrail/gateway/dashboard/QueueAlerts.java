@@ -6,7 +6,7 @@ import io.taffrail.gateway.alerts.Observation;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.wire.QueueCounts;
 import io.taffrail.protocol.wire.QueueResult;
@@ -71,7 +71,7 @@ public final class QueueAlerts {
                 instanceof Answer.Given<List<WorkQueue.Listed>>(var all))) {
             return UNKNOWN;
         }
-        // All at once: each request for an offline partition takes seconds.
+        // Sent concurrently, because each request for an offline partition takes seconds.
         List<Check> checks = new ArrayList<>();
         for (WorkQueue.Listed queue : all) {
             Long thresholdMs = current.ms(queue.group());
@@ -106,7 +106,7 @@ public final class QueueAlerts {
         for (QueueResult partition : partitions) {
             QueueCounts counts = partition.counts();
             if (counts == null) {
-                isComplete &= partition.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND);
+                isComplete &= partition.hasFailedWith(ErrorCode.GROUP_ID_NOT_FOUND);
             } else if (counts.lag() > 0 && counts.oldestTimestampMs() < 0) {
                 isComplete = false;
             } else if (counts.lag() > 0) {

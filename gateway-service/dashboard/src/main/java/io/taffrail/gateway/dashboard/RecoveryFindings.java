@@ -39,7 +39,8 @@ final class RecoveryFindings {
         boolean areIntact =
                 reports.values().stream()
                         .allMatch(each -> each.log().condition() == Condition.INTACT);
-        // An eligible replica leads as soon as it is back, whatever the others report.
+        // An eligible replica becomes leader as soon as it returns, regardless of the others'
+        // reports.
         var awaited =
                 new ArrayList<>(
                         partition.replicas().stream().filter(partition::isEligible).toList());

@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard;
 
 import org.jspecify.annotations.Nullable;
 
-/** Rounds numbers for the dashboard: smaller changes are not sent. */
+/** Rounds numbers for the dashboard, so that smaller changes are not sent. */
 final class Rounding {
 
     private static final long STEP_BYTES = 1 << 20;
@@ -18,7 +18,7 @@ final class Rounding {
         return value == null ? null : Double.valueOf(tenths(value.doubleValue()));
     }
 
-    /** Rounds down to MiB; negative values mean unknown and stay. */
+    /** Rounds down to MiB. Negative values mean unknown and are unchanged. */
     static long bytes(long value) {
         return value < 0 ? value : value / STEP_BYTES * STEP_BYTES;
     }

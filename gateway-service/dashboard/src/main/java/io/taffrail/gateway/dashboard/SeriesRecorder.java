@@ -49,7 +49,7 @@ final class SeriesRecorder {
         book.end();
     }
 
-    /** What was not measured leaves a hole and no zero. */
+    /** A missing measurement leaves a gap instead of a zero. */
     private void rates(String prefix, @Nullable Rates measured) {
         if (measured != null) {
             book.putMean(prefix + "records_in", measured.recordsInPerS());

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the value of a setting with its unit, which Kafka's settings have at the end of their
- * names: {@code retention.ms} 604800000 is 7 d. The value stays exact. Pure.
+ * Formats a setting's value with the unit that the suffix of its name implies: {@code retention.ms}
+ * 604800000 is 7 d. The value stays exact. Pure.
  */
 final class SettingUnits {
 
-    /** Settings that are larger switch something off, as Long.MAX_VALUE does for flush.ms. */
+    /** Larger values disable a limit, as Long.MAX_VALUE does for flush.ms. */
     private static final long UNLIMITED_FROM = 9_000_000_000_000_000_000L;
 
     private static final int PARTS_MAX = 2;
@@ -32,14 +32,16 @@ final class SettingUnits {
         }
     }
 
-    /** What stays on local disks is, with this value, what retention keeps. */
+    /** This value of a local retention setting means the same as the total retention. */
     private static final long AS_RETENTION = -2;
 
     private static final String LOCAL = "local.";
 
     private SettingUnits() {}
 
-    /** A setting that this build does not know stays as it is: its name says nothing for sure. */
+    /**
+     * A setting that this release does not know is shown unchanged, because its unit is uncertain.
+     */
     static String readable(String name, String value) {
         boolean isTime = name.endsWith(".ms");
         boolean hasUnit = (isTime || name.endsWith(".bytes")) && isKnown(name);

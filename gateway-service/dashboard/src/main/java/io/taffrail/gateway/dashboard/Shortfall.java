@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Partitions that have the same trouble, for a sentence: how many, the first of them, and the
- * brokers whose replicas they lack.
+ * Summarizes the partitions with the same problem for a message: their count, the first few names,
+ * and the brokers whose replicas they lack.
  */
 final class Shortfall {
 
@@ -37,7 +37,7 @@ final class Shortfall {
         return brokers;
     }
 
-    /** In alphabetical order; empty without a partition. */
+    /** The alphabetically first topic; empty if there are no partitions. */
     String firstTopic() {
         return topics.isEmpty() ? "" : topics.iterator().next();
     }

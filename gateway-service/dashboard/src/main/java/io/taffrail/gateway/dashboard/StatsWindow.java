@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's statistics of the last minute. Immutable.
- *
- * @param samples of one run of the broker, the oldest first; at least one
+ * @param samples the samples since the broker's last start, oldest first; at least one
  * @param atMs when this gateway received the newest
  */
 record StatsWindow(List<BrokerStats> samples, long atMs) {

@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Where clients get in that have not signed in, by the settings of this gateway. Those of other
- * nodes are the same for the same listener, since nodes connect to each other by them. Pure.
- *
- * @param settings the settings in the gateway's properties file, in Kafka's names
- * @param isTransition whether they get in everywhere, while the cluster changes over
- * @param areRefusedByHttp whether HTTP refuses them under such rules
+ * Determines which listeners accept unauthenticated clients, from this gateway's settings. A
+ * listener has the same settings on other nodes, because nodes use them to connect to each other.
+ * Pure.
+ * @param settings the settings in the gateway's properties file, with Kafka's names
+ * @param isTransition whether a security transition is in progress, during which all listeners
+ * accept them
+ * @param areRefusedByHttp whether HTTP rejects them under the given rules
  */
 public record Strangers(
         Map<String, String> settings,
@@ -24,7 +25,7 @@ public record Strangers(
     }
 
     /**
-     * @param listener as it is registered
+     * @param listener the listener's registered name
      */
     boolean getIn(String listener, AccessRules rules) {
         if (isTransition) {
@@ -40,7 +41,7 @@ public record Strangers(
         return !areRefused && rules.areOpenToStrangers();
     }
 
-    /** Whether a controller takes others for controllers without a certificate. */
+    /** Whether controllers accept peers without a certificate. */
     boolean getInAmongControllers() {
         var listeners = new ListenerSettings(settings);
         return isTransition || !listeners.protocol(listeners.ofControllers()).isEncrypted();

@@ -10,7 +10,7 @@ import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Access;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.BrokerCounters;
@@ -24,8 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes one topic: asks the leaders of its partitions, with three requests to each, and four
- * about a compacted topic.
+ * Describes one topic, with three requests to each partition leader, or four for a compacted topic.
  */
 final class TopicLookup {
 
@@ -47,7 +46,7 @@ final class TopicLookup {
         if (topic == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
         }
         GroupSnapshot snapshot =
@@ -55,7 +54,7 @@ final class TopicLookup {
         Map<String, List<Lag>> readers = snapshot.readersOf(name);
         return bounds(topic)
                 .thenCombine(led(topic), Leaders::new)
-                // Off the connection's thread: there may be many partitions.
+                // Runs off the connection's thread, because there may be many partitions.
                 .thenCombineAsync(
                         CompactedLogs.of(probe, topic, views.configs()),
                         (leaders, compacted) ->
@@ -75,7 +74,7 @@ final class TopicLookup {
                                                 access)));
     }
 
-    /** What the leaders tell of a topic's partitions. */
+    /** The leaders' responses for a topic's partitions. */
     private record Leaders(LogBounds bounds, Map<Integer, Replica> led) {}
 
     private CompletableFuture<LogBounds> bounds(TopicImage topic) {

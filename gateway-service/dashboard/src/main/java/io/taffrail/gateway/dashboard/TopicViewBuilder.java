@@ -41,7 +41,7 @@ record TopicViewBuilder(
 
     private static final long UNLIMITED = -1;
 
-    /** The topics that the caller may know of. */
+    /** A page of the topics that the caller may describe. */
     TopicPage page(Channel.Topics asked, Access access) {
         // Settings are looked up only for the topics of the page, not for all that are sorted.
         Pages.Cut<TopicImage> cut =
@@ -110,9 +110,10 @@ record TopicViewBuilder(
     }
 
     /**
-     * @param starts the start offset of a partition, or null when unknown; likewise {@code ends}
-     * @param led the state that the leader of each partition reported, for open logs
-     * @param compacted what the leader of each partition of a compacted topic reported
+     * @param starts the start offset of a partition, or null if unknown; likewise {@code ends}
+     * @param led the state that each partition's leader reported, for open logs
+     * @param compacted the compaction status that each partition's leader reported, for a compacted
+     * topic
      * @param readers the lags of each group in this topic
      */
     TopicDetail detail(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON views of topics. Offsets are text. */
+/** JSON views of topics. Offsets are strings. */
 public final class TopicViews {
 
     private TopicViews() {}
@@ -19,10 +19,10 @@ public final class TopicViews {
     /**
      * @param underReplicated partitions with fewer in-sync replicas than replicas
      * @param offline partitions without a leader
-     * @param sizeBytes of the logs of leaders; null until a leader has reported
-     * @param retentionMs for how long records are kept; -1 when unlimited, as without {@code
-     *     delete} in the policy
-     * @param retentionBytes for each partition; -1 when unlimited
+     * @param sizeBytes the size of the leaders' logs; null until a leader has reported it
+     * @param retentionMs how long records are kept; -1 if unlimited, as without {@code delete} in
+     * the policy
+     * @param retentionBytes per partition; -1 if unlimited
      * @param cleanupPolicy such as {@code delete} or {@code compact,delete}; empty for neither
      */
     public record Topic(
@@ -42,16 +42,14 @@ public final class TopicViews {
             @Nullable TopicLag worstLag) {}
 
     /**
-     * @param seconds null when it is not known
+     * @param seconds null if unknown
      */
     public record TopicLag(String group, String records, @Nullable Double seconds) {}
 
     /**
-     * A topic with its partitions and the groups that read it: the fields of {@link Topic}, and
-     * more.
-     *
+     * A topic with its partitions and consumer groups, in addition to the fields of {@link Topic}.
      * @param groupsComplete false if some groups are not measured, and so may be missing
-     * @param allowed what the caller may do with it
+     * @param allowed the operations that the caller may perform on it
      */
     public record TopicDetail(
             String name,
@@ -103,10 +101,10 @@ public final class TopicViews {
 
     /**
      * @param leader null without a leader
-     * @param startOffset null when unknown; likewise {@code endOffset}
-     * @param sizeBytes of the leader's log; null while the log is closed
-     * @param replicaLag of each follower that the leader reported
-     * @param compaction null for a topic that is not compacted, and while the leader does not tell
+     * @param startOffset null if unknown; likewise {@code endOffset}
+     * @param sizeBytes the size of the leader's log; null while the log is closed
+     * @param replicaLag the lag of each follower that the leader reported
+     * @param compaction null if the topic is not compacted, or the leader does not report it
      */
     public record Partition(
             @Nullable Integer leader,
@@ -122,13 +120,13 @@ public final class TopicViews {
             @Nullable Compaction compaction) {}
 
     /**
-     * How far the leader's log is compacted.
-     *
-     * @param cleanBytes that are compacted; what is written now is not counted
-     * @param dirtyBytes that are not compacted yet
-     * @param compactedMs when it was compacted last, in milliseconds since 1970; null for never
-     * @param savedBytes what compaction has taken off this log
-     * @param failure why it cannot be compacted now
+     * The compaction progress of the leader's log, excluding the active segment.
+     * @param cleanBytes the compacted bytes
+     * @param dirtyBytes the bytes that are not compacted yet
+     * @param compactedMs the time of the last compaction, in epoch milliseconds; null if there was
+     * none
+     * @param savedBytes the bytes that compaction has removed from this log
+     * @param failure why the log currently cannot be compacted
      */
     public record Compaction(
             long cleanBytes,
@@ -151,7 +149,7 @@ public final class TopicViews {
 
     /**
      * @param records null before the first fetch
-     * @param seconds how long the follower has had a lag; null when unknown
+     * @param seconds how long the follower has been lagging; null if unknown
      */
     public record ReplicaLag(@Nullable String records, @Nullable Double seconds) {}
 

@@ -23,13 +23,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds open transactions: asks coordinators for theirs, and leaders about the partitions of these
- * and about those that groups read. Other partitions are not asked for, since that would open their
- * logs.
+ * Finds open transactions. It queries the coordinators, and then the leaders of the transactions'
+ * partitions and of the partitions that groups consume. Other partitions are not queried, because
+ * that would open their logs.
  */
 final class TransactionLookup {
 
-    /** How many transactions are described at most. */
+    /** The maximum number of transactions to describe. */
     private static final int DESCRIBED_MAX = 1_000;
 
     private final TransactionDirectory directory;
@@ -38,7 +38,7 @@ final class TransactionLookup {
     private final Clock clock;
 
     /**
-     * @param partitionsMax about how many partitions the leaders are asked at most
+     * @param partitionsMax the approximate limit on the partitions to query
      */
     TransactionLookup(
             TransactionDirectory directory,
@@ -93,11 +93,14 @@ final class TransactionLookup {
         return partitions;
     }
 
-    /** How many offsets of each partition readers of committed records cannot reach. */
+    /**
+     * The number of offsets in each partition that {@code read_committed} consumers cannot read
+     * yet.
+     */
     private CompletableFuture<Map<TopicPartition, Long>> heldBack(
             Collection<TopicPartition> partitions) {
-        // In this order, or a transaction that begins in between would seem to hold back less than
-        // nothing.
+        // The last stable offset is read first. Otherwise it could advance past the end offset that
+        // was read.
         return reader.offsets(partitions, PartitionReader.LATEST, Isolation.COMMITTED)
                 .thenCompose(stable ->
                         reader.offsets(partitions, PartitionReader.LATEST, Isolation.UNCOMMITTED)

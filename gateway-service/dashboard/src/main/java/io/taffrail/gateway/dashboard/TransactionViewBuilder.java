@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together what coordinators and leaders know of open transactions. Pure. */
+/** Combines the coordinators' and the leaders' views of open transactions. Pure. */
 final class TransactionViewBuilder {
 
     /**
-     * A leader may know a transaction that began after its coordinator was asked, or not know yet
-     * that it has ended. After so long without a record it hangs.
+     * A leader may know a transaction that began after its coordinator was queried, or not know yet
+     * that it has ended. It therefore counts as hanging only after this time without a record.
      */
     static final long HANGS_AFTER_MS = 30_000;
 
@@ -32,8 +32,8 @@ final class TransactionViewBuilder {
     private final Map<TopicPartition, Long> heldBack;
 
     /**
-     * @param open what the leaders say
-     * @param heldBack how many offsets readers of committed records cannot reach
+     * @param open the open transactions that the leaders report
+     * @param heldBack the offsets that {@code read_committed} consumers cannot read yet
      */
     TransactionViewBuilder(
             Map<TopicPartition, List<Open>> open, Map<TopicPartition, Long> heldBack) {
@@ -83,7 +83,10 @@ final class TransactionViewBuilder {
                 .orElse(null);
     }
 
-    /** Each is ended by itself in each of its partitions, so each has an item of its own. */
+    /**
+     * A hanging transaction is aborted separately in each partition, so it has one item per
+     * partition.
+     */
     private List<OpenTransaction> hanging(Set<Long> knownProducers, long nowMs) {
         List<OpenTransaction> hanging = new ArrayList<>();
         Map<TopicPartition, List<Open>> inOrder = new TreeMap<>(IN_ORDER);

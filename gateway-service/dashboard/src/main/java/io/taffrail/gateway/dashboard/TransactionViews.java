@@ -3,25 +3,25 @@ package io.taffrail.gateway.dashboard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** JSON views of open transactions. Offsets, counts and ids of producers are text. */
+/** JSON views of open transactions. Offsets, counts and producer ids are strings. */
 public final class TransactionViews {
 
     private TransactionViews() {}
 
     /**
      * Open transactions, the oldest first.
-     *
-     * @param heldBack partitions in which readers of committed records cannot reach the end
-     * @param heldBackRecords how many offsets they cannot reach, in all of them
+     * @param heldBack the partitions in which {@code read_committed} consumers cannot read to the
+     * end
+     * @param heldBackRecords the total number of offsets that they cannot read
      */
     public record TransactionPage(
             int total, int heldBack, String heldBackRecords, List<OpenTransaction> items) {}
 
     /**
-     * @param id null when no coordinator knows the transaction, so that none will end it
+     * @param id null if no coordinator tracks the transaction, so that it will never complete
      * @param state as Kafka names it
      * @param startMs when it began; without a coordinator, when its last record was written
-     * @param timeoutMs after which its coordinator aborts it, or null
+     * @param timeoutMs the time after which its coordinator aborts it, or null
      */
     public record OpenTransaction(
             @Nullable String id,
@@ -33,12 +33,11 @@ public final class TransactionViews {
             List<HeldPartition> partitions) {}
 
     /**
-     * A partition that belongs to a transaction.
-     *
-     * @param startOffset of its first record there; null when it has none, or its leader does not
-     *     answer
-     * @param records offsets that readers of committed records cannot reach; null when the leader
-     *     does not answer
+     * A partition of a transaction.
+     * @param startOffset the offset of the transaction's first record; null if it has none, or the
+     * leader does not respond
+     * @param records the offsets that {@code read_committed} consumers cannot read yet; null if the
+     * leader does not respond
      */
     public record HeldPartition(
             String topic, int partition, @Nullable String startOffset, @Nullable String records) {}

@@ -7,10 +7,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A message that brings a client from one view to the next.
- *
- * @param type snapshot: the data is the view; delta: the data is a merge patch; append: the data is
- *     new items
+ * A message that updates a client's view.
+ * @param type snapshot if the data is the whole view, delta if it is a merge patch, or append if it
+ * is new items
  */
 public record Update(String type, JsonNode data) {
 

@@ -13,7 +13,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which views a caller may have, and what is left out of them. As in Kafka, a user who may describe
+ * Authorizes the dashboard's views and filters their content. As in Kafka, a user who may describe
  * the cluster can list all groups.
  */
 public final class ViewRights {
@@ -43,11 +43,11 @@ public final class ViewRights {
 
     private ViewRights() {}
 
-    /** Why the caller may not have that view, or null. */
+    /** Why the caller is denied the view, or null. */
     public static @Nullable Rejected objection(Channel channel, CallerAccess caller) {
         if (caller.scope() != null) {
             return new Rejected(
-                    Rejection.CLUSTER_AUTHORIZATION_FAILED,
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "a browser token is valid for records, not for the dashboard");
         }
         return switch (channel) {
@@ -69,7 +69,7 @@ public final class ViewRights {
         };
     }
 
-    /** Whether two callers who may both have the view can be shown different things in it. */
+    /** Whether the view's content can differ between two authorized callers. */
     public static boolean isPersonal(Channel channel) {
         return switch (channel) {
             case Channel.Nodes _, Channel.Series _ -> false;
@@ -85,7 +85,9 @@ public final class ViewRights {
         };
     }
 
-    /** Such as {@code topic/orders/bytes_in}; the name of a group may have slashes. */
+    /**
+     * Authorizes a series such as {@code topic/orders/bytes_in}. A group name may contain slashes.
+     */
     private static @Nullable Rejected ofSeries(String name, CallerAccess caller) {
         int from = name.indexOf('/') + 1;
         int to = name.lastIndexOf('/');
@@ -115,7 +117,7 @@ public final class ViewRights {
                 || access.allowsOnCluster(Operation.DESCRIBE);
     }
 
-    /** One without an id is for those who may see the cluster, and so end it. */
+    /** A transaction without a transactional id requires DESCRIBE on the cluster. */
     private static boolean mayKnow(Access access, OpenTransaction transaction) {
         String id = transaction.id();
         return access.allowsOnCluster(Operation.DESCRIBE)
@@ -128,7 +130,7 @@ public final class ViewRights {
                 && access.allows(Operation.DESCRIBE, ResourceKind.GROUP, lag.group());
     }
 
-    /** A problem of other users' resources still counts, but without their names. */
+    /** A problem of a resource that the caller may not describe is shown without names. */
     static Finding shown(Finding finding, MetadataImage image, Access access) {
         if (access.isUnlimited()) {
             return finding;
@@ -175,7 +177,7 @@ public final class ViewRights {
                 Finding.Page.of("brokers"));
     }
 
-    /** The transactions that the caller may know of. */
+    /** The transactions that the caller may describe. */
     static TransactionPage shown(TransactionPage all, Access access) {
         if (access.isUnlimited()) {
             return all;
@@ -198,14 +200,14 @@ public final class ViewRights {
         return new TransactionPage(items.size(), all.heldBack(), all.heldBackRecords(), items);
     }
 
-    /** What the dashboard offers for a topic, as far as the caller may do it. */
+    /** The dashboard's topic operations that the caller is authorized to perform. */
     static List<Operation> allowed(Access access, String topic) {
         return OFFERED.stream()
                 .filter(operation -> access.allows(operation, ResourceKind.TOPIC, topic))
                 .toList();
     }
 
-    /** The groups that the caller may know of. */
+    /** The groups that the caller may describe. */
     static GroupSnapshot shown(GroupSnapshot all, Access access) {
         if (access.isUnlimited()) {
             return all;
@@ -226,7 +228,7 @@ public final class ViewRights {
                 all.atMs());
     }
 
-    /** The group with its offsets in the topics that the caller may know of. */
+    /** The group, with only the topics that the caller may describe. */
     static GroupDetail shown(GroupDetail all, Access access) {
         Map<String, Member> members = new LinkedHashMap<>(all.members());
         members.replaceAll((_, member) -> {
@@ -234,7 +236,7 @@ public final class ViewRights {
             assigned.keySet().removeIf(topic -> !mayKnowTopic(access, topic));
             return new Member(member.clientId(), member.host(), member.instanceId(), assigned);
         });
-        // The standing can name any topic of the group.
+        // The problem description can name any topic of the group.
         boolean seesAll =
                 all.partitions().stream().allMatch(each -> mayKnowTopic(access, each.topic()));
         return access.isUnlimited()

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The history without the lines about resources that a user may not describe. */
+/** The history without the events of resources that a user may not describe. */
 record VisibleHistory(ClusterHistory history, Access access) implements ClusterHistory {
 
     @Override

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -102,7 +102,7 @@ class CanaryTest {
     @Test
     void aRefusedRecordIsFollowedByTheNextOne() {
         begin();
-        cluster.refuseNext(Rejection.NOT_LEADER_OR_FOLLOWER);
+        cluster.refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         nextSecond();
         nextSecond();
         await().until(() -> came.get() == 2);

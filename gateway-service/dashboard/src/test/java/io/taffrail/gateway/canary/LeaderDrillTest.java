@@ -10,7 +10,7 @@ import io.taffrail.gateway.link.MemoryOperations;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.config.BrokerConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CanaryTopic;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataEvent.ConfigChanged;
@@ -120,7 +120,7 @@ class LeaderDrillTest {
     @Test
     void refusedRecordsAreCountedAsFailed() throws Exception {
         cluster.addTopic(CanaryTopic.NAME, 1, List.of(1, 2));
-        cluster.refuseNext(Rejection.NOT_LEADER_OR_FOLLOWER, Rejection.NETWORK_EXCEPTION);
+        cluster.refuseNext(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
 
         assertThat(report(drill.run(operations)).failed()).isEqualTo(2);
     }
@@ -155,7 +155,7 @@ class LeaderDrillTest {
 
         Answer<DrillReport> answer = impatient.run(operations);
 
-        assertThat(refusal(answer)).isEqualTo(Rejection.LEADER_NOT_AVAILABLE);
+        assertThat(refusal(answer)).isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE);
         assertThat(rejected(answer).message())
                 .startsWith("none of %d records".formatted(cluster.heldWriteCount()))
                 .contains(
@@ -183,7 +183,7 @@ class LeaderDrillTest {
         PartitionImage before = partition();
 
         assertThat(refusal(drill.run(operations)))
-                .isEqualTo(Rejection.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+                .isEqualTo(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         assertThat(partition()).isEqualTo(before);
     }
 
@@ -191,7 +191,7 @@ class LeaderDrillTest {
     void aSingleReplicaCannotFailOver() throws Exception {
         assertThat(refusal(drill.run(operations)))
                 .as("its topic is made on the way")
-                .isEqualTo(Rejection.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+                .isEqualTo(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
         assertThat(cluster.batches(new TopicPartition(CanaryTopic.NAME, 0))).isEmpty();
     }
 
@@ -201,7 +201,7 @@ class LeaderDrillTest {
                 new FeatureLevelChanged(
                         RulesLevels.FEATURE, (short) (CanaryTopic.INTERNAL_FROM_LEVEL - 1)));
 
-        assertThat(refusal(drill.run(operations))).isEqualTo(Rejection.UNSUPPORTED_VERSION);
+        assertThat(refusal(drill.run(operations))).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         assertThat(cluster.image().topics()).isEmpty();
     }
 
@@ -212,7 +212,7 @@ class LeaderDrillTest {
         var first = CompletableFuture.supplyAsync(() -> run(drill));
         await().until(() -> cluster.heldWriteCount() == 1);
 
-        assertThat(refusal(drill.run(operations))).isEqualTo(Rejection.THROTTLING_QUOTA_EXCEEDED);
+        assertThat(refusal(drill.run(operations))).isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
         cluster.releaseWrites();
 
         assertThat(report(first.join()).toBroker()).isEqualTo(2);
@@ -247,7 +247,7 @@ class LeaderDrillTest {
         throw new AssertionError(answer);
     }
 
-    private static Rejection refusal(Answer<DrillReport> answer) {
+    private static ErrorCode refusal(Answer<DrillReport> answer) {
         return rejected(answer).reason();
     }
 

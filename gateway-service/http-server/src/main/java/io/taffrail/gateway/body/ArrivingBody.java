@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ArrivingBody {
 
-    /** Seconds; fewer than a request waits for memory, so that waiting requests get this memory. */
+    /**
+     * In seconds. Shorter than a request's wait for memory, so that waiting requests get the
+     * reclaimed memory.
+     */
     static final int SILENT_TICKS_MAX = 15;
 
     /** A body that has been arriving for longer is slow. */
@@ -73,7 +76,7 @@ final class ArrivingBody {
         return isReceiving;
     }
 
-    /** The body has ended, complete or not; from here on its memory is not taken back. */
+    /** Marks the body as ended, complete or not. Its memory is not reclaimed afterwards. */
     synchronized void end() {
         isReceiving = false;
         if (slowShare != null) {
@@ -82,7 +85,7 @@ final class ArrivingBody {
     }
 
     /**
-     * @throws ProblemException when its memory was taken back, with the bytes that had arrived
+     * @throws ProblemException if its memory was reclaimed, which discards the received bytes
      */
     synchronized void requireMemory() {
         if (isGivenUp) {
@@ -100,9 +103,8 @@ final class ArrivingBody {
     }
 
     /**
-     * To be called once a second.
-     *
-     * @param isWanted whether others wait for memory
+     * Called once a second.
+     * @param isWanted whether other requests are waiting for memory
      */
     synchronized void tick(boolean isWanted) {
         silentTicks++;

@@ -4,9 +4,9 @@ import io.taffrail.gateway.memory.ReservedMemory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole body on the heap, with what will be made of it.
- *
- * @param heap what it takes, to be given back; null when it is too small to count
+ * A complete body on the heap.
+ * @param heap the reservation for the body and the objects built from it, released on close; null
+ * if the body is too small to count
  */
 public record Body(byte[] bytes, @Nullable ReservedMemory heap) implements AutoCloseable {
 

@@ -24,24 +24,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyReader {
 
-    /** The records of an array are produced in portions of this size. */
+    /** The records of an array are produced in chunks of this size. */
     public static final int PORTION_BYTES = 512 * 1024;
 
-    /** What a portion takes beside the body: its records, their batch and its copy. */
+    /**
+     * The heap that a chunk needs in addition to the body: its records, their batch and its copy.
+     */
     private static final int PORTION_HEAP_BYTES = 4 * PORTION_BYTES;
 
     /** The body, the batch that it becomes, and the copy that is sent. */
     private static final int HEAP_PER_BYTE = 3;
 
-    /** The same for a body of which only some elements at a time become records. */
+    /** The factor for a body whose elements are converted to records a few at a time. */
     private static final int HEAP_PER_BYTE_OF_ELEMENTS = 1;
 
-    /** A value of a control request as an object, and its part of the plan and the response. */
+    /**
+     * The heap for one value of a control request: its object, and its part of the plan and the
+     * response.
+     */
     private static final int HEAP_PER_VALUE = 800;
 
     /**
-     * After so many bytes other requests get their turn: a virtual thread keeps its processor while
-     * it need not wait for its client.
+     * The thread yields after this many bytes, because a virtual thread keeps its carrier as long
+     * as data is available.
      */
     private static final int YIELD_BYTES = 256 * 1024;
 
@@ -60,9 +65,8 @@ public final class BodyReader {
 
     /**
      * A body that has not been read.
-     *
-     * @param announcedBytes -1 when its length is not known
-     * @param encoding how it is packed, or null
+     * @param announcedBytes -1 if its length is unknown
+     * @param encoding its Content-Encoding, or null
      */
     public record Incoming(
             InputStream bytes,
@@ -79,7 +83,7 @@ public final class BodyReader {
         }
     }
 
-    /** Once a second: looks for clients that are silent while others wait. */
+    /** Reclaims the memory of idle clients while other requests wait. Called once a second. */
     public void tick() {
         boolean isWanted = memory.held().waitingCount() + memory.slow().waitingCount() > 0;
         arriving.forEach(body -> body.tick(isWanted));
@@ -89,7 +93,7 @@ public final class BodyReader {
         return memory;
     }
 
-    /** The most bytes that a body may have, and a record of a stream. */
+    /** The size limit of a body, and of one record in a stream. */
     public int bytesMax() {
         return bytesMax;
     }
@@ -114,19 +118,21 @@ public final class BodyReader {
                 Body::close);
     }
 
-    /** The same of a control request, whose values all become objects. */
+    /** The UTF-8 body of a control request, all of whose values become objects. */
     public Body readControl(HttpServletRequest request) throws IOException, InterruptedException {
         return isSmall(request)
                 ? readText(request)
                 : authorized(request, readControl(Incoming.of(request)), Body::close);
     }
 
-    /** The same of a body whose first bytes were already read. */
+    /** The UTF-8 body of a control request whose first bytes were already read. */
     public Body readControl(Incoming incoming) throws IOException, InterruptedException {
         return control(hold(incoming, true));
     }
 
-    /** The same in its own charset, for a request that may be forwarded. */
+    /**
+     * The body of a control request in its original charset, for a request that may be forwarded.
+     */
     public Body readRawControl(HttpServletRequest request)
             throws IOException, InterruptedException {
         return isSmall(request)
@@ -147,7 +153,7 @@ public final class BodyReader {
         }
     }
 
-    /** Also within strings, since a schema in a string is parsed too. */
+    /** Also counts within strings, because a schema in a string is parsed too. */
     private static long countValues(HeldBytes body) throws IOException {
         long count = 0;
         byte[] part = new byte[(int) Math.min(body.size() + 1, HeldBytes.FIRST_BYTES)];
@@ -162,7 +168,7 @@ public final class BodyReader {
         return count;
     }
 
-    /** The same of an array, whose elements are sent a few at a time. */
+    /** The UTF-8 body of an array whose elements are produced a few at a time. */
     public Body readElements(HttpServletRequest request) throws IOException, InterruptedException {
         return authorized(
                 request,
@@ -180,7 +186,7 @@ public final class BodyReader {
         return authorized(request, hold(Incoming.of(request), true), HeldBytes::close);
     }
 
-    /** An upload can outlast its sender's access. */
+    /** The caller's access may be revoked during an upload. */
     private static <T> T authorized(HttpServletRequest request, T body, Consumer<T> discard) {
         Rejected withdrawn = HttpCall.caller(request).withdrawn();
         if (withdrawn != null) {

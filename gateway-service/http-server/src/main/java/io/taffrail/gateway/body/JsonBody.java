@@ -29,9 +29,9 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the body of a control request into a record. An unknown field is rejected by its name, as
- * in Confluent's proxy, because the request would not do what its client expects. Records must not
- * pass through here, since their values are stored byte for byte.
+ * Reads the body of a control request into a Java record. An unknown field is rejected by name, as
+ * in Confluent's REST Proxy, because the request would not do what the client expects. Topic
+ * records must not pass through here, because their values are stored byte for byte.
  */
 public final class JsonBody {
 
@@ -51,7 +51,10 @@ public final class JsonBody {
 
     private JsonBody() {}
 
-    /** Clients write null for what they leave out, also where it has another name here. */
+    /**
+     * Ignores unknown fields that are null, because clients send null for the fields that they
+     * omit.
+     */
     private static final class NullsAreNothing extends DeserializationProblemHandler {
         @Override
         public boolean handleUnknownProperty(
@@ -66,7 +69,7 @@ public final class JsonBody {
 
     /**
      * @param invalidValue the API's error for a field of the wrong type
-     * @throws ProblemException that names the field
+     * @throws ProblemException naming the field
      */
     public static <T> T read(byte[] text, Class<T> type, Function<String, Problem> invalidValue) {
         return read(text, type, invalidValue, Problem::unprocessable);
@@ -164,7 +167,7 @@ public final class JsonBody {
         return Collection.class.isAssignableFrom(type) ? "an array" : "an object";
     }
 
-    /** Where it stands, such as {@code data[1].name}. */
+    /** The path of the invalid value, such as {@code data[1].name}. */
     private static String path(JacksonException e) {
         var path = new StringBuilder();
         List<JacksonException.Reference> steps = e.getPath();

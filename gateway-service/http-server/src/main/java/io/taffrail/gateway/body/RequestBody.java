@@ -15,8 +15,8 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a body under a bound. A body with a Content-Length above it is refused before a byte is
- * read. Another one is refused as soon as its uncompressed bytes pass the bound.
+ * Reads a request body with a size limit. A body whose Content-Length exceeds the limit is rejected
+ * before any byte is read. Any other body is rejected as soon as its uncompressed size exceeds it.
  */
 public final class RequestBody {
 
@@ -48,7 +48,7 @@ public final class RequestBody {
         return read(request.getInputStream(), encoding, bytesMax);
     }
 
-    /** The same of a stream whose length nothing has announced. */
+    /** Reads a stream of unknown length. */
     public static byte[] read(InputStream packed, @Nullable String encoding, int bytesMax)
             throws IOException {
         try (InputStream body = open(packed, encoding)) {
@@ -58,7 +58,7 @@ public final class RequestBody {
         }
     }
 
-    /** The bytes of {@link #read} as they come, under the same bound. */
+    /** Streams the bytes of {@link #read}, with the same limit. */
     static InputStream open(
             InputStream packed, @Nullable String encoding, long announced, int bytesMax)
             throws IOException {
@@ -68,7 +68,7 @@ public final class RequestBody {
         return new Bounded(open(packed, encoding), bytesMax);
     }
 
-    /** Refuses to give more than its bound. */
+    /** Fails once more bytes than the limit are read. */
     private static final class Bounded extends FilterInputStream {
 
         private final int bytesMax;
@@ -97,10 +97,9 @@ public final class RequestBody {
     }
 
     /**
-     * The body's bytes with its Content-Encoding undone. May wait for the first of them.
-     *
-     * @throws ZipException from here or from reading, when the body is not encoded as it says;
-     *     {@link #notAsEncoded} puts it in words
+     * The body, decoded according to its Content-Encoding. May block for the first bytes.
+     * @throws ZipException here or while reading, if the body does not match its encoding; {@link
+     * #notAsEncoded} creates the error response
      */
     public static InputStream open(HttpServletRequest request) throws IOException {
         return open(request.getInputStream(), request.getHeader(CONTENT_ENCODING));
@@ -115,7 +114,7 @@ public final class RequestBody {
         };
     }
 
-    /** Refuses an encoding that {@link #open} cannot undo, without touching the body. */
+    /** Rejects an encoding that {@link #open} cannot decode, without reading the body. */
     public static void requireKnownEncoding(HttpServletRequest request) {
         encoding(request.getHeader(CONTENT_ENCODING));
     }

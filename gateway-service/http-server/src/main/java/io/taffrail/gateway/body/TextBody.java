@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a text body to UTF-8. Its charset is that of its byte-order mark, which is removed, or
- * that of the Content-Type. Text without either is UTF-8, or UTF-16 when its first character shows
- * it.
+ * Converts a text body to UTF-8. The charset is taken from the byte-order mark, which is removed,
+ * or else from the Content-Type. Without either, the text is UTF-8, or UTF-16 if its first
+ * character indicates that.
  */
 public final class TextBody {
 
@@ -31,13 +31,13 @@ public final class TextBody {
 
     private TextBody() {}
 
-    /** The whole body, under the bound of {@link RequestBody#read}. */
+    /** The whole body, with the limit of {@link RequestBody#read}. */
     public static byte[] read(HttpServletRequest request, int bytesMax) throws IOException {
         requireKnownCharset(request);
         return utf8(RequestBody.read(request, bytesMax), request.getContentType());
     }
 
-    /** The same of a body that was read before. */
+    /** Converts a body that was already read. */
     public static byte[] utf8(byte[] body, @Nullable String contentType) throws IOException {
         Charset declared = declared(contentType);
         return isPlain(body, declared)
@@ -45,18 +45,18 @@ public final class TextBody {
                 : new Decoded(new ByteArrayInputStream(body), declared).readAllBytes();
     }
 
-    /** The body as it comes; reading it throws {@link ProblemException} where it is not text. */
+    /** Streams the body. Reading throws {@link ProblemException} at invalid text. */
     public static InputStream open(HttpServletRequest request) throws IOException {
         Charset declared = declared(request.getContentType());
         return new Decoded(RequestBody.open(request), declared);
     }
 
-    /** The same of bytes that are bounded or unpacked already. */
+    /** Converts a stream that is already limited or decompressed. */
     static InputStream open(InputStream body, @Nullable String contentType) {
         return new Decoded(body, declared(contentType));
     }
 
-    /** Refuses a charset that is not known, without touching the body. */
+    /** Rejects an unknown charset, without reading the body. */
     public static void requireKnownCharset(HttpServletRequest request) {
         requireKnownCharset(request.getContentType());
     }
@@ -65,7 +65,7 @@ public final class TextBody {
         declared(contentType);
     }
 
-    /** The same media type for the text that {@link #read} gives. */
+    /** The content type of the converted text that {@link #read} returns. */
     public static String typeInUtf8(String contentType) {
         Charset declared = declared(contentType);
         return declared == null || declared.equals(StandardCharsets.UTF_8)
@@ -100,7 +100,7 @@ public final class TextBody {
     /** The charset of a text, and the length of its byte-order mark. */
     private record Mark(Charset charset, int bytes) {}
 
-    /** Looks at the first bytes at the first read, and waits for no more of them than it needs. */
+    /** Detects the charset at the first read, and waits for no more bytes than that requires. */
     private static final class Decoded extends InputStream {
 
         private final InputStream in;
@@ -170,7 +170,8 @@ public final class TextBody {
             }
             Charset named = declared == null ? StandardCharsets.UTF_8 : declared;
             boolean isUnicode = named.name().startsWith("UTF-");
-            // Half of a character of UTF-16 that ASCII has too is 0, and no text begins with a 0.
+            // One of the two bytes of an ASCII character in UTF-16 is 0, and no text begins with
+            // NUL.
             if (isUnicode && first != 0 && (first & 0xff) == 0) {
                 return new Mark(StandardCharsets.UTF_16LE, 0);
             }
@@ -181,7 +182,7 @@ public final class TextBody {
         }
     }
 
-    /** Text of another charset, as UTF-8, as far as it has come. */
+    /** Transcodes text in another charset to UTF-8 as it arrives. */
     private static final class Recoded extends InputStream {
 
         private static final int CHARS = 8 * 1024;
@@ -236,7 +237,7 @@ public final class TextBody {
             if (count < 0) {
                 return false;
             }
-            // A character beyond the first 65,536 has two halves, and the second may come later.
+            // The second half of a surrogate pair may arrive in the next read.
             int end = kept + count;
             boolean isHalf = Character.isHighSurrogate(chars[end - 1]);
             int whole = isHalf ? end - 1 : end;

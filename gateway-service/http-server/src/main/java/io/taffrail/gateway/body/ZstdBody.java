@@ -8,12 +8,15 @@ import java.io.InputStream;
 import java.util.zip.ZipException;
 
 /**
- * Unpacks a body of {@code Content-Encoding: zstd} (RFC 8878). Apart from the rest because the
- * library is native: its errors become the same {@link ZipException} as those of gzip.
+ * Decompresses a body with {@code Content-Encoding: zstd} (RFC 8878). A separate class because the
+ * library is native. Its errors are converted to {@link ZipException}, like those of gzip.
  */
 final class ZstdBody extends FilterInputStream {
 
-    /** 8 MB, the largest window that HTTP allows (RFC 9659), so that a body cannot claim more. */
+    /**
+     * 8 MB, the largest window that HTTP allows (RFC 9659), so that a body cannot demand more
+     * memory.
+     */
     private static final int WINDOW_LOG_MAX = 23;
 
     ZstdBody(InputStream packed) throws IOException {

@@ -21,9 +21,8 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * One request and its answer. The query is parsed here and not by the container. The container
- * would read the body of a form post as parameters, but {@code curl -d} sends records in such
- * posts.
+ * An HTTP request and its response. The query is parsed here, because the container would consume
+ * the body of a form post as parameters, and {@code curl -d} sends records in such posts.
  */
 public final class HttpCall {
 
@@ -31,7 +30,7 @@ public final class HttpCall {
     private static final int OTHER_HEADERS_BYTES = 1_024;
     private static final String CALLER = CallerAccess.class.getName();
 
-    /** A subprotocol that begins so has a token behind it, in Base64 for URLs. */
+    /** The prefix of a WebSocket subprotocol that carries a token in URL-safe Base64. */
     public static final String BEARER_PROTOCOL = "base64url.bearer.authorization.taffrail.io.";
 
     private final HttpServletRequest request;
@@ -54,15 +53,13 @@ public final class HttpCall {
         return response;
     }
 
-    /** Whose request it is. */
     public CallerAccess caller() {
         return caller(request);
     }
 
     /**
-     * Refuses a sender who may not do that.
-     *
-     * @throws ProblemException 403, or 401 for one who has not signed in
+     * Rejects a caller who lacks the permission.
+     * @throws ProblemException 403, or 401 for an unauthenticated caller
      */
     public void require(Operation operation, ResourceKind kind, String name) {
         Rejected objection = caller().objection(operation, kind, name);
@@ -72,7 +69,7 @@ public final class HttpCall {
     }
 
     /**
-     * @throws IllegalStateException when nothing before the door has found that out
+     * @throws IllegalStateException if no filter has identified the caller
      */
     public static CallerAccess caller(HttpServletRequest request) {
         if (request.getAttribute(CALLER) instanceof CallerAccess caller) {
@@ -81,7 +78,7 @@ public final class HttpCall {
         throw new IllegalStateException("the request has no caller");
     }
 
-    /** Who has sent the request that this thread answers in a controller of Spring's. */
+    /** The caller of the request that this thread handles in a Spring controller. */
     public static CallerAccess callerOfThread() {
         if (RequestContextHolder.currentRequestAttributes()
                 instanceof ServletRequestAttributes now) {
@@ -90,13 +87,13 @@ public final class HttpCall {
         throw new IllegalStateException("this thread is not handling an HTTP request");
     }
 
-    /** As Kafka clients have one, for quotas; empty without one. */
+    /** The client id for quotas, like that of a Kafka client; empty if there is none. */
     public static String clientId(HttpServletRequest request) {
         String id = request.getHeader("Kafka-Client-Id");
         return id == null ? "" : id;
     }
 
-    /** To be called before any door gets the request. */
+    /** Must be called before the request reaches an endpoint. */
     public static void setCaller(HttpServletRequest request, CallerAccess caller) {
         request.setAttribute(CALLER, caller);
     }
@@ -109,7 +106,7 @@ public final class HttpCall {
         return request.getRequestURI();
     }
 
-    /** The decoded parts of the path. */
+    /** The decoded segments of the path. */
     public List<String> segments() {
         return segments;
     }
@@ -137,7 +134,7 @@ public final class HttpCall {
         return query.stream().filter(pair -> pair[0].equals(name)).map(pair -> pair[1]).toList();
     }
 
-    /** A parameter that is true or false. Without a value it is true. */
+    /** A boolean parameter. It is true if it has no value. */
     public boolean flag(String name) {
         String value = query(name, "false");
         return switch (value.toLowerCase(Locale.ROOT)) {
@@ -150,7 +147,6 @@ public final class HttpCall {
         };
     }
 
-    /** A whole number within bounds, or the default. */
     /**
      * @param parse returns null for an invalid value
      * @param allowed the valid values, for the error message
@@ -185,7 +181,7 @@ public final class HttpCall {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Said below, with the bounds.
+            // Reported below, with the valid range.
         }
         throw new ProblemException(
                 Problem.badRequest(
@@ -204,7 +200,7 @@ public final class HttpCall {
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the type is named; {@code *}{@code /*} names none. */
+    /** Whether the Accept header lists the type explicitly. A wildcard does not count. */
     public boolean accepts(String mediaType) {
         var headers = request.getHeaders("Accept");
         while (headers.hasMoreElements()) {
@@ -215,7 +211,7 @@ public final class HttpCall {
         return false;
     }
 
-    /** The value of a preference (RFC 7240): empty when it stands alone, null when it is absent. */
+    /** The value of a preference (RFC 7240): empty if it has no value, null if it is absent. */
     public @Nullable String preference(String name) {
         var headers = request.getHeaders("Prefer");
         while (headers.hasMoreElements()) {
@@ -233,7 +229,7 @@ public final class HttpCall {
         send(status, JSON, body, body.length);
     }
 
-    /** The same in the proxies' own type, unless plain JSON is asked for. */
+    /** Sends JSON with the REST proxy's media type, unless the client requests plain JSON. */
     public void proxyJson(byte[] body) throws IOException {
         boolean isPlain = accepts(JSON) && !accepts("application/vnd.kafka");
         send(200, isPlain ? JSON : ProxyErrors.MEDIA_TYPE, body, body.length);
@@ -247,8 +243,8 @@ public final class HttpCall {
     }
 
     /**
-     * Marks the answer as a stream. Otherwise nginx buffers some kilobytes, and the client does not
-     * see a record that was already sent.
+     * Marks the response as a stream. Otherwise nginx buffers several kilobytes, which delays
+     * records that were already sent.
      */
     public static void streams(HttpServletResponse response) {
         response.setHeader("X-Accel-Buffering", "no");
@@ -315,7 +311,7 @@ public final class HttpCall {
         }
         byte[] bytes;
         try {
-            // Through Latin-1, since the decoder would replace invalid UTF-8 without an error.
+            // Decodes as Latin-1 first, because the decoder would silently replace invalid UTF-8.
             String raw =
                     new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             bytes =

@@ -3,8 +3,8 @@ package io.taffrail.gateway.http;
 import java.io.IOException;
 
 /**
- * The rest of an answer cannot be sent after its first part. The container then breaks the
- * connection, so that the client does not take the part for the whole.
+ * A response cannot be completed after its first part was sent. The container then aborts the
+ * connection, so that the client does not mistake the part for the whole.
  */
 public final class IncompleteAnswer extends IOException {
     private static final long serialVersionUID = 1L;

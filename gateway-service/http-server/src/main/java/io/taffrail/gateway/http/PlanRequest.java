@@ -11,9 +11,8 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * The query parameters that every destructive route accepts.
- *
  * @param isDryRun whether to return the plan instead of applying it
- * @param planId from a dry run; the request fails if its plan has another id now
+ * @param planId the id from a dry run; the request fails if the current plan has a different id
  */
 public record PlanRequest(boolean isDryRun, @Nullable String planId) {
 
@@ -60,12 +59,12 @@ public record PlanRequest(boolean isDryRun, @Nullable String planId) {
         return (String) request.getAttribute(TARGET);
     }
 
-    /** Of a request that has succeeded. */
+    /** Whether a successful request had no effect. */
     public static boolean changedNothing(HttpServletRequest request) {
         return request.getAttribute(UNCHANGED) != null || flag(request, DRY_RUN);
     }
 
-    /** A parameter of a destructive request that is true or false. Without a value it is true. */
+    /** A boolean parameter of a destructive request. It is true if it has no value. */
     public static boolean flag(HttpServletRequest request, String name) {
         String value = value(request, name);
         return switch (value == null ? "false" : value.toLowerCase(Locale.ROOT)) {

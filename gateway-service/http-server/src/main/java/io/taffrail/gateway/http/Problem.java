@@ -2,17 +2,16 @@ package io.taffrail.gateway.http;
 
 import io.taffrail.gateway.json.JsonBytes;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed request as RFC 9457 describes it, with the members that clients of Kafka's REST proxies
- * look for. The same numbers stand in WebSocket error frames.
- *
- * @param errorCode the proxies' code: the status, followed by two digits where it needs them
- * @param kind names the problem's type in its URL
+ * An error response in the format of RFC 9457, with the fields that clients of Kafka REST proxies
+ * expect. WebSocket error frames use the same codes.
+ * @param errorCode the proxy error code: the status, followed by two digits where needed
+ * @param kind the last segment of the problem's type URL
  * @param retryable whether the same request may succeed later
- * @param retryAfterS after how many seconds
+ * @param retryAfterS the seconds to wait before a retry
  */
 public record Problem(
         int status,
@@ -33,12 +32,12 @@ public record Problem(
         this(status, errorCode, kind, title, detail, retryable, 1);
     }
 
-    /** Of version 2, and of our own paths. */
+    /** The code in the v2 API and in Taffrail's own API. */
     public static final int UNKNOWN_TOPIC = 40401;
 
     public static final int UNKNOWN_PARTITION = 40402;
 
-    /** Version 3 has one code for both. */
+    /** The v3 API has a single code for both. */
     public static final int UNKNOWN_TOPIC_PARTITION = 40403;
 
     /** A request that the cluster cannot handle now. */
@@ -66,7 +65,7 @@ public record Problem(
                 415, 415, "unsupported-media-type", "Unsupported media type", detail, false);
     }
 
-    /** Where only JSON is taken. */
+    /** For a route that accepts only JSON. */
     public static Problem isNotJson(@Nullable String contentType) {
         return unsupportedMediaType(
                 "Content-Type " + contentType + " is not supported: use application/json");
@@ -208,14 +207,14 @@ public record Problem(
                     UNKNOWN_LEADER_EPOCH,
                     KAFKA_STORAGE_ERROR ->
                     new Problem(503, RETRIABLE, "unavailable", "Not available", detail, true);
-            // Kafka's other errors occur between nodes only; for an HTTP client they are errors of
-            // the server.
+            // Kafka's other errors occur only between nodes, so they are server errors for an HTTP
+            // client.
             default -> internal(rejected);
         };
     }
 
     private static Problem internal(Rejected rejected) {
-        Rejection reason = rejected.reason();
+        ErrorCode reason = rejected.reason();
         boolean retryable = reason.isRetriable();
         return new Problem(
                 500,
@@ -227,14 +226,14 @@ public record Problem(
     }
 
     /**
-     * The status in answers of the proxies' own form, whose clients expect it to be the first three
-     * digits of the code.
+     * The status for responses in the proxy format, whose clients expect it to be the first three
+     * digits of the error code.
      */
     public int proxyStatus() {
         return errorCode > 999 ? errorCode / 100 : status;
     }
 
-    /** The whole object; {@code instance} is the path that was asked for. */
+    /** The complete JSON object. {@code instance} is the requested path. */
     public byte[] toJson(String instance) {
         var out = new JsonBytes(256);
         out.ascii("{\"type\":\"").ascii(TYPE_BASE).ascii(kind).ascii("\",\"title\":");
@@ -244,7 +243,7 @@ public record Problem(
         return out.raw((byte) '}').toByteArray();
     }
 
-    /** The short form that stands beside a record in a batch's results. */
+    /** Writes the short form that is used for one record in the results of a batch. */
     public void appendError(JsonBytes out) {
         out.raw((byte) '{');
         appendCodes(out);

@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
 import org.jspecify.annotations.Nullable;
 
-/** Carries a problem to the servlet, which answers with it. It has no stack trace. */
+/** Carries a problem to the servlet, which sends it as the response. It has no stack trace. */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Failed requests in the form of the proxies' version 2, {@code {"error_code","message"}}, or as
+ * Writes error responses in the v2 proxy format, {@code {"error_code","message"}}, or as
  * problem+json for clients that accept it.
  */
 public final class ProxyErrors {
@@ -18,7 +18,7 @@ public final class ProxyErrors {
     private static final Pattern OF_PROXIES =
             Pattern.compile("/(topics|consumers|brokers|v3)(/.*)?");
 
-    /** Paths among those that the proxies do not have. */
+    /** The paths below those prefixes that are not part of the proxy APIs. */
     private static final Pattern OWN_DOOR =
             Pattern.compile(
                     "/topics/[^/]*/(records|partitions/[^/]*/records(/[^/]*)?|table(/[^/]*)?|(queues|webhooks)(/.*)?|sse|ws|produce)/?");
@@ -27,7 +27,7 @@ public final class ProxyErrors {
 
     private ProxyErrors() {}
 
-    /** In the form of the API that the request's path belongs to. */
+    /** Responds in the format of the API that the request's path belongs to. */
     public static void answerByPath(
             HttpServletRequest request, HttpServletResponse response, Problem problem)
             throws IOException {
@@ -88,8 +88,8 @@ public final class ProxyErrors {
     }
 
     /**
-     * OPTIONS asks which methods there are, and the refusal of a method has them in its {@code
-     * Allow}. So the answer is 200, and not an error.
+     * OPTIONS requests the supported methods, which a 405 response already lists in {@code Allow}.
+     * It is therefore sent with status 200 instead.
      */
     private static boolean isOptions(
             HttpServletRequest request, HttpServletResponse response, Problem problem) {

@@ -1,6 +1,5 @@
 /**
- * One HTTP request, and the forms in which failures are told. Each request has its own objects, on
- * its own thread.
+ * HTTP requests and error response formats. Each request has its own objects, on its own thread.
  */
 @NullMarked
 package io.taffrail.gateway.http;

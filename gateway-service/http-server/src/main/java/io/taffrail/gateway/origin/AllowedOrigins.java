@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The foreign origins whose pages may use this node: {@code taffrail.gateway.allowed-origins}. */
+/** The other origins whose pages may use this node: {@code taffrail.gateway.allowed-origins}. */
 public final class AllowedOrigins {
 
     public static final String SETTING = "taffrail.gateway.allowed-origins";
@@ -26,7 +26,7 @@ public final class AllowedOrigins {
     }
 
     /**
-     * @throws IllegalArgumentException naming the origin that no browser can send
+     * @throws IllegalArgumentException naming an entry that is not a valid origin
      */
     public static AllowedOrigins of(List<String> setting) {
         Set<WebOrigin> origins = new HashSet<>();
@@ -62,7 +62,7 @@ public final class AllowedOrigins {
                 || parsed != null && origins.contains(parsed);
     }
 
-    /** Whether pages of that host are allowed, at whatever port. */
+    /** Whether pages of the host are allowed on any port. */
     boolean hasHost(@Nullable String host) {
         return areAll
                 || origins.stream().anyMatch(origin -> origin.authority().host().equals(host));

@@ -5,10 +5,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host and a port as they stand in an address, in lower case.
- *
- * @param host without the brackets of IPv6 and without a dot at its end
- * @param port {@link #NO_PORT} where none is given
+ * The host and port of a URL, in lower case.
+ * @param host without IPv6 brackets or a trailing dot
+ * @param port {@link #NO_PORT} if there is none
  */
 record Authority(String host, int port) {
 
@@ -20,7 +19,7 @@ record Authority(String host, int port) {
     private static final List<String> PRIVATE_ENDINGS =
             List.of(".localhost", ".local", ".internal", ".lan", ".home.arpa", ".test");
 
-    /** Null for what is not a host with or without a port. */
+    /** Returns null unless the text is a host with an optional port. */
     static @Nullable Authority parse(@Nullable String text) {
         if (text == null) {
             return null;
@@ -55,8 +54,8 @@ record Authority(String host, int port) {
     }
 
     /**
-     * Whether anyone could have registered that name in the public DNS, and so choose its address.
-     * This excludes IP addresses, names without a dot (as in Compose), and private suffixes.
+     * Whether anyone could have registered the name in the public DNS, and so control its address.
+     * This excludes IP addresses, names without a dot (as in Compose), and the private suffixes.
      */
     boolean isPublicName() {
         int dot = host.lastIndexOf('.');

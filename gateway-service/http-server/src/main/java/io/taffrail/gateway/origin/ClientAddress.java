@@ -29,19 +29,21 @@ public final class ClientAddress {
             List.of("Forwarded", "X-Forwarded-Host", "X-Forwarded-Port");
     private static final List<String> TELLING = List.of("X-Forwarded-For", "X-Real-IP", "Via");
 
-    /** Characters that need no escape in a path, so that the prefix can be part of any answer. */
+    /**
+     * Only characters that need no escaping in a path, so that the prefix is safe in any response.
+     */
     private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~!$&'()*+,;=:@%-]+)*");
 
     private ClientAddress() {}
 
-    /** Such as {@code https://api.example.org/kafka}, without a slash at its end. */
+    /** Such as {@code https://api.example.org/kafka}, without a trailing slash. */
     public static String base(HttpServletRequest request) {
         return origin(request) + prefix(request);
     }
 
     /**
-     * Refuses invalid addresses before the request has an effect. Otherwise an answer could fail
-     * because of its links after the record was written.
+     * Rejects an invalid address before the request has an effect. Otherwise building the
+     * response's links could fail after the record was written.
      */
     static void requireUsable(HttpServletRequest request) {
         if (isNamed(request) || request.getHeader(PREFIX) != null) {

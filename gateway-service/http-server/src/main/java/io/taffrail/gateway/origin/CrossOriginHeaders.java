@@ -10,7 +10,7 @@ import org.springframework.web.cors.CorsConfiguration;
 import org.springframework.web.cors.CorsUtils;
 import org.springframework.web.cors.DefaultCorsProcessor;
 
-/** Tells browsers what a page of an allowed origin may send and read. */
+/** Writes the CORS headers that define what a page of an allowed origin may send and read. */
 final class CrossOriginHeaders {
 
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
@@ -47,7 +47,7 @@ final class CrossOriginHeaders {
     }
 
     /**
-     * @return whether the request itself is still to be answered; a preflight is by now
+     * @return whether the request still needs a response; false for a preflight, which is complete
      */
     boolean write(HttpServletRequest request, HttpServletResponse response) throws IOException {
         return processor.processRequest(configuration, request, response)

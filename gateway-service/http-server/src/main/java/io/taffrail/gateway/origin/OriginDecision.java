@@ -1,13 +1,15 @@
 package io.taffrail.gateway.origin;
 
-/** The decision about a request by its origin. */
+/** The result of checking a request's origin. */
 enum OriginDecision {
-    /** A program, or a page of this node. */
+    /** A non-browser client, or a page of this node. */
     WELCOME,
-    /** A page of an allowed origin; the answer has CORS headers. */
+    /** A page of an allowed origin. The response has CORS headers. */
     ALLOWED,
-    /** A foreign page that changes nothing; its browser does not show it the answer. */
+    /**
+     * A cross-origin request that changes nothing. The browser hides the response from the page.
+     */
     UNREADABLE,
-    /** A foreign page that would change something. */
+    /** A cross-origin request that would change something. */
     REFUSED
 }

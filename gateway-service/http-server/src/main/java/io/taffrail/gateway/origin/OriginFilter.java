@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.cors.CorsUtils;
 
-/** Refuses requests from pages of foreign origins, on all paths. */
+/** Rejects cross-origin requests from origins that are not allowed, on all paths. */
 public final class OriginFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
@@ -38,8 +38,8 @@ public final class OriginFilter extends HttpFilter {
     }
 
     /**
-     * Whether a page of another origin has sent the request, and not a program or a page of this
-     * node. A browser may add its user's cookies to it.
+     * Whether a page of another origin sent the request, rather than a non-browser client or a page
+     * of this node. The browser may have added its user's cookies.
      */
     public static boolean isOfForeignPage(HttpServletRequest request) {
         return request.getAttribute(FOREIGN) != null;

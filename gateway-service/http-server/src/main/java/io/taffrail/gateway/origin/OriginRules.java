@@ -3,9 +3,9 @@ package io.taffrail.gateway.origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides by its origin whether a request is answered. There is no authentication, and a browser
- * lets every page send requests to each node that its user can reach. So the rules use only headers
- * that a page cannot set. Pure.
+ * Decides from its origin whether a request is served. A node may run without authentication, and a
+ * browser lets any page send requests to any node that its user can reach. The rules therefore use
+ * only headers that a page cannot set. Pure.
  */
 final class OriginRules {
 
@@ -28,12 +28,11 @@ final class OriginRules {
     }
 
     /**
-     * Whether a browser came here by a foreign host name (DNS rebinding). The owner of a name can
-     * point it to 127.0.0.1. The browser then takes its pages for those of this node, and lets them
-     * set and read any header. They cannot change their host name, nor the port in it, which
-     * without a proxy is the one that the browser connects to.
-     *
-     * @param localPort where the request came in
+     * Whether the request may be a DNS rebinding attack. The owner of a domain can point it to
+     * 127.0.0.1. The browser then treats its pages as same-origin with this node, and lets them set
+     * and read any header. They cannot change the host name or its port, which without a proxy is
+     * the port that the browser connects to.
+     * @param localPort the port on which the request arrived
      */
     boolean isStrange(@Nullable Authority host, int localPort) {
         return isLoopback
@@ -66,7 +65,7 @@ final class OriginRules {
     }
 
     /**
-     * Senders of web hooks put a name without a scheme there; the origin of a page has a scheme.
+     * Webhook senders put a name without a scheme in Origin, whereas a page's origin has a scheme.
      */
     static boolean isSendersName(String origin) {
         return !origin.contains("://") && !origin.equals(AllowedOrigins.NONE);

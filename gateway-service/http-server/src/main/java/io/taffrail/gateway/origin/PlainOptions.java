@@ -5,8 +5,8 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A preflight request without its header, after the origin was checked. Spring would answer the
- * preflight with an empty 403; a plain OPTIONS gets the list of methods.
+ * A preflight request with its preflight header hidden, after the origin was checked. Spring would
+ * respond to the preflight with an empty 403, whereas a plain OPTIONS gets the list of methods.
  */
 final class PlainOptions extends HttpServletRequestWrapper {
 

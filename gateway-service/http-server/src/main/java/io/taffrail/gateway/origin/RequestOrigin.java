@@ -3,15 +3,14 @@ package io.taffrail.gateway.origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers and addresses of a request that show its origin.
- *
- * @param origin the page's origin; null from programs, and from pages that only read
- * @param site {@code Sec-Fetch-Site}, which browsers write and no page can; they leave it out where
- *     neither encryption nor localhost makes them trust the address
+ * The headers and addresses of a request that identify its origin.
+ * @param origin the page's origin; null for non-browser clients, and for pages that only read
+ * @param site {@code Sec-Fetch-Site}, which only browsers can set; they omit it unless the address
+ * uses HTTPS or is localhost
  * @param host the address in {@code Host}
  * @param client the address that the client used, as a proxy reports it; null without a proxy
- * @param isProxied whether any header shows a proxy
- * @param isChange whether it changes something, or opens a socket
+ * @param isProxied whether any header indicates a proxy
+ * @param isChange whether the request changes something, or opens a WebSocket
  */
 record RequestOrigin(
         @Nullable String origin,

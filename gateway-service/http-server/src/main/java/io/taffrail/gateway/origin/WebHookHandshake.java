@@ -7,9 +7,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.regex.Pattern;
 
 /**
- * The request with which a sender asks whether the receiver wants its events (CloudEvents, HTTP 1.1
- * Web Hooks for Event Delivery, section 4). Every path that takes records accepts them, at any
- * rate.
+ * The validation request with which a sender checks that the receiver accepts its events
+ * (CloudEvents, HTTP 1.1 Web Hooks for Event Delivery, section 4). Every path that accepts records
+ * consents, without a rate limit.
  */
 final class WebHookHandshake {
 
@@ -18,13 +18,13 @@ final class WebHookHandshake {
 
     private WebHookHandshake() {}
 
-    /** Adds the consent; the rest of the answer is that to any OPTIONS. */
+    /** Adds the consent headers. The rest of the response is that of any OPTIONS request. */
     static void answer(HttpServletRequest request, HttpServletResponse response) {
         if (!request.getMethod().equals("OPTIONS")) {
             return;
         }
         String sender = request.getHeader("WebHook-Request-Origin");
-        // A value with a scheme is the origin of a page, and would be refused as one.
+        // A value with a scheme is a page's origin, and would be rejected as one.
         if (sender == null
                 || !OriginRules.isSendersName(sender)
                 || !DOOR.matcher(request.getRequestURI()).matches()) {

@@ -10,7 +10,7 @@ record WebOrigin(String scheme, Authority authority) {
     private static final Map<String, Integer> PORTS = Map.of("http", 80, "https", 443);
     private static final String BEHIND_SCHEME = "://";
 
-    /** Null for what is not an origin. */
+    /** Returns null if the text is not an origin. */
     static @Nullable WebOrigin parse(String text) {
         int end = text.indexOf(BEHIND_SCHEME);
         if (end <= 0) {
@@ -21,15 +21,15 @@ record WebOrigin(String scheme, Authority authority) {
         return authority == null ? null : new WebOrigin(scheme, authority).withPort();
     }
 
-    /** Browsers leave the usual port out, and people may write it. */
+    /** Adds the default port, which browsers omit but a setting may include. */
     private WebOrigin withPort() {
         int usual = PORTS.getOrDefault(scheme, Authority.NO_PORT);
         return new WebOrigin(scheme, new Authority(authority.host(), authority.portOr(usual)));
     }
 
     /**
-     * Whether that host and port serve the page. The scheme is left out: a proxy that takes off the
-     * encryption often does not say so.
+     * Whether the host and port serve the page. The scheme is ignored, because a proxy that
+     * terminates TLS often does not report it.
      */
     boolean isServedAt(@Nullable Authority other) {
         return other != null

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * The body of an HTTP answer whose end is not known yet, written past Tomcat: in chunks (RFC 9112,
- * section 7.1), or unchanged for a client of HTTP/1.0, for which the end of the connection ends the
- * body. Writing blocks while the client does not read. One thread at a time.
+ * Writes a response body of unknown length, bypassing Tomcat. It is chunked (RFC 9112, section
+ * 7.1), or unframed for an HTTP/1.0 client, for which closing the connection ends the body. Writing
+ * blocks while the client does not read. Not thread-safe.
  */
 public final class ChunkedOutput extends OutputStream {
 
@@ -23,7 +23,8 @@ public final class ChunkedOutput extends OutputStream {
     private static final int BUFFER_BYTES = 8 * 1024;
 
     /**
-     * The system reports room only when a third of its buffer is free, so writes are also retried.
+     * The kernel reports writability only when a third of its buffer is free, so writes are also
+     * retried.
      */
     private static final long RETRY_MS = 1_000;
 
@@ -40,7 +41,7 @@ public final class ChunkedOutput extends OutputStream {
     private byte[] buffer = NOTHING;
     private int size;
 
-    /** Is called when the client has accepted nothing for five minutes. */
+    /** Called when the client has accepted no data for five minutes. */
     @FunctionalInterface
     public interface StallListener {
         /**
@@ -56,7 +57,7 @@ public final class ChunkedOutput extends OutputStream {
         this.onStall = onStall;
     }
 
-    /** The connection has room, or has ended. Any thread. */
+    /** Signals that the connection is writable or closed. Thread-safe. */
     public void wake() {
         room.release();
     }
@@ -69,7 +70,7 @@ public final class ChunkedOutput extends OutputStream {
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
         if (length == 0) {
-            // An empty chunk is the last one.
+            // An empty chunk would end the body.
             return;
         }
         if (isInChunks) {
@@ -135,7 +136,7 @@ public final class ChunkedOutput extends OutputStream {
         ReleasableBuffers.flush(connection);
     }
 
-    /** Says that the answer is whole, and ends the connection. */
+    /** Terminates the body and closes the connection. */
     @Override
     public void close() throws IOException {
         try {

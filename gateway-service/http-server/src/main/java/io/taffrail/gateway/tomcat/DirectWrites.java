@@ -5,14 +5,14 @@ import java.nio.ByteBuffer;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
-/** Writes to Tomcat's connection past its buffer, without blocking. */
+/** Non-blocking writes to a Tomcat connection that bypass its buffer. */
 public final class DirectWrites {
-    /** The JDK copies what it writes out of the heap, and keeps that memory for its next write. */
+    /** The JDK copies heap data to a direct buffer, which it keeps for the next write. */
     private static final int WRITE_BYTES_MAX = 64 * 1024;
 
     private DirectWrites() {}
 
-    /** Returns how many bytes the connection has taken. */
+    /** Returns the number of bytes that the connection accepted. */
     public static int offer(SocketWrapperBase<?> connection, byte[] bytes, int from, int length)
             throws IOException {
         NioChannel channel = (NioChannel) connection.getSocket();
@@ -32,7 +32,7 @@ public final class DirectWrites {
         return taken;
     }
 
-    /** With TLS the channel keeps what it has encrypted and the system did not take. */
+    /** With TLS, the channel buffers the encrypted bytes that the kernel did not accept. */
     private static boolean isEncryptedOut(NioChannel channel) throws IOException {
         var _ = channel.flushOutbound();
         return channel.getOutboundRemaining() == 0;

@@ -10,8 +10,8 @@ final class GatewayEndpoint extends NioEndpoint {
     private volatile boolean acceptsPlaintext;
 
     GatewayEndpoint() {
-        // A socket's writer may be a moment behind its end. A channel that had gone to another
-        // connection by then would take the writer's bytes there.
+        // A writer may still be running just after its socket has closed. With a pooled channel,
+        // its bytes could go to another connection.
         getSocketProperties().setBufferPool(0);
     }
 

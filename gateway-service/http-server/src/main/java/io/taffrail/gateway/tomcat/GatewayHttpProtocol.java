@@ -6,10 +6,11 @@ import org.apache.coyote.Response;
 import org.apache.coyote.http11.Http11NioProtocol;
 
 /**
- * HTTP/1.1 over a {@link GatewayEndpoint}. Tomcat makes it by its name.
+ * HTTP/1.1 over a {@link GatewayEndpoint}. Tomcat instantiates it by name.
  *
- * <p>It packs the JSON of the dashboard and of the administration for clients that accept it. What
- * carries records is left alone: streams must arrive at once, and many records are packed already.
+ * <p>It compresses the JSON of the dashboard and the admin API for clients that accept it.
+ * Responses with records are not compressed, because streams must arrive immediately, and many
+ * records are already compressed.
  */
 public final class GatewayHttpProtocol extends Http11NioProtocol {
 

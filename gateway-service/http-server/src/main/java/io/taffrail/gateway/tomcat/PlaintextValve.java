@@ -8,8 +8,8 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 
 /**
- * Marks a plaintext request on an HTTPS port as not secure. Tomcat goes by the port, but session
- * cookies and the check for DNS rebinding depend on the connection.
+ * Marks a plaintext request on an HTTPS port as not secure. Tomcat decides by the port, but session
+ * cookies and the DNS rebinding check depend on the connection.
  */
 public final class PlaintextValve extends ValveBase {
 

@@ -7,9 +7,9 @@ import org.apache.tomcat.util.net.SocketBufferHandler;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /**
- * The buffers between Tomcat and a connection. Tomcat's own are there for as long as the connection
- * is, 16 kB for each, which is most of what an idle WebSocket costs. These are allocated for the
- * first byte, and released when the connection is idle.
+ * The buffers between Tomcat and a connection. Tomcat's own buffers, 16 kB per connection, are held
+ * for its whole life and are most of the cost of an idle WebSocket. These are allocated on first
+ * use and released when the connection is idle.
  */
 public final class ReleasableBuffers extends SocketBufferHandler {
 
@@ -22,7 +22,9 @@ public final class ReleasableBuffers extends SocketBufferHandler {
         this.output = new SparseBuffer(outputBytes);
     }
 
-    /** Sends what waits, blocking while the client does not read, and releases the memory. */
+    /**
+     * Sends the pending output, blocking while the client does not read, and releases the memory.
+     */
     public static void flush(SocketWrapperBase<?> connection) throws IOException {
         if (!isFlushed(connection)) {
             connection.flush(true);
@@ -32,7 +34,10 @@ public final class ReleasableBuffers extends SocketBufferHandler {
         }
     }
 
-    /** Whether nothing waits; with TLS the channel keeps what the system did not take. */
+    /**
+     * Whether no output is pending. With TLS, the channel buffers the bytes that the kernel did not
+     * accept.
+     */
     public static boolean isFlushed(SocketWrapperBase<?> connection) {
         return !connection.hasDataToWrite()
                 && (!(connection.getSocket() instanceof NioChannel channel)
@@ -113,6 +118,6 @@ public final class ReleasableBuffers extends SocketBufferHandler {
 
     @Override
     public void free() {
-        // The garbage collector does it, since the memory is on the heap.
+        // The memory is on the heap, so the garbage collector frees it.
     }
 }

@@ -17,7 +17,7 @@ public final class RequestConnection {
 
     private RequestConnection() {}
 
-    /** A processor that makes its connection known to the thread of each request. */
+    /** A processor that exposes its connection to the thread of each request. */
     static Processor newProcessor(GatewayHttpProtocol protocol) {
         return new Http11Processor(protocol, protocol.getAdapter()) {
             @Override
@@ -45,9 +45,9 @@ public final class RequestConnection {
     }
 
     /**
-     * Sets the content length of a response whose flush must fail if the client has gone. HTTP/2
-     * gets none: reaching the length closes the response, and Tomcat reports no cancelled stream
-     * then.
+     * Sets the content length of a response whose flush must fail if the client has disconnected.
+     * It is not set for HTTP/2, where reaching the length closes the response, and Tomcat then does
+     * not report a cancelled stream.
      */
     public static void declareLength(ServletRequest request, ServletResponse response, long bytes) {
         if (request.getProtocol().startsWith("HTTP/1")) {

@@ -3,8 +3,8 @@ package io.taffrail.gateway.tomcat;
 import java.nio.ByteBuffer;
 
 /**
- * One direction of a connection: bytes are put in, then taken out. It has memory from the first
- * byte until it is released. One thread at a time.
+ * The buffer for one direction of a connection, which is alternately filled and drained. Its memory
+ * is allocated on first use and held until it is released. Not thread-safe.
  */
 final class SparseBuffer {
 
@@ -18,7 +18,7 @@ final class SparseBuffer {
         this.bytes = bytes;
     }
 
-    /** The memory, ready for what was begun last: to be filled or to be emptied. */
+    /** The underlying buffer, positioned for the current mode: filling or draining. */
     ByteBuffer memory() {
         if (buffer == NOTHING) {
             buffer = ByteBuffer.allocate(bytes);
@@ -55,7 +55,7 @@ final class SparseBuffer {
         return buffer == NOTHING || (isFilling ? buffer.position() : buffer.remaining()) == 0;
     }
 
-    /** Puts bytes before all others, as if they had not been taken out. */
+    /** Pushes bytes back to the front, as if they had not been read. */
     void putBack(ByteBuffer returned) {
         if (!returned.hasRemaining()) {
             return;

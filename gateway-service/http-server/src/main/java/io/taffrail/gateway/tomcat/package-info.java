@@ -1,5 +1,6 @@
 /**
- * Tomcat's connector for a gateway: idle connections have no buffers. It runs on Tomcat's threads.
+ * The gateway's Tomcat connector, in which idle connections have no buffers. It runs on Tomcat's
+ * threads.
  */
 @NullMarked
 package io.taffrail.gateway.tomcat;

@@ -6,14 +6,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * What stands for a request with an idempotency key.
- *
- * @param key stands for the key, whose it is and what it is good for
- * @param fingerprint stands for all that the request says: a repetition has the same
+ * Identifies a request with an idempotency key.
+ * @param key the hash of the key, its owner and its scope
+ * @param fingerprint the hash of the request's content, which is the same for a retry
  */
 public record IdempotencyKey(KeyHash key, KeyHash fingerprint) {
 
-    /** Of these hashes no one can make two that are alike, to get the answer of another request. */
+    /**
+     * Collision-resistant, so that a client cannot craft a request that gets another request's
+     * response.
+     */
     public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");
@@ -22,7 +24,7 @@ public record IdempotencyKey(KeyHash key, KeyHash fingerprint) {
         }
     }
 
-    /** The first half of what the digest has taken. */
+    /** The first 128 bits of the digest. */
     public static KeyHash hash(MessageDigest digest) {
         ByteBuffer bytes = ByteBuffer.wrap(digest.digest());
         return new KeyHash(bytes.getLong(), bytes.getLong());

@@ -8,7 +8,7 @@ import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.runtime.Backoff;
@@ -18,12 +18,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends writes with an idempotency key to the gateway that has the key, which may be this one, and
- * again while that changes. Any number of attempts write the records once.
+ * Sends a write with an idempotency key to the gateway that owns the key, which may be this one,
+ * and retries while ownership changes. The records are written once, however many attempts are
+ * made.
  */
 public final class IdempotentWrites {
 
-    /** How long a request waits for another one with its key. */
+    /** How long a request waits for another request with the same key. */
     private static final int UNDER_WAY_MS = 2_000;
 
     private static final Backoff BACKOFF = new Backoff(5, 100);
@@ -36,8 +37,8 @@ public final class IdempotentWrites {
     private final int nodeId;
 
     /**
-     * @param own the keys that this gateway has
-     * @param others asks other gateways
+     * @param own the key partitions that this gateway owns
+     * @param others sends writes to other gateways
      */
     public IdempotentWrites(
             TransactionPorts ports,
@@ -55,24 +56,22 @@ public final class IdempotentWrites {
     }
 
     /**
-     * Records that are committed.
-     *
-     * @param isRepeated whether an earlier request has written them
+     * Committed records.
+     * @param isRepeated whether an earlier request wrote them
      */
     public record Written(boolean isRepeated, Places places) {}
 
     /**
-     * Any thread.
-     *
-     * @return DUPLICATE_RESOURCE while another request with the key is under way, INVALID_RECORD
-     *     when the key belongs to another request, REQUEST_TIMED_OUT when it is not known whether
-     *     the records were written
+     * Thread-safe.
+     * @return DUPLICATE_RESOURCE while another request with the key is in progress, INVALID_RECORD
+     * if the key belongs to a different request, REQUEST_TIMED_OUT if it is unknown whether the
+     * records were written
      */
     public CompletableFuture<Answer<Written>> write(IdempotencyKey key, AtomicWrite write) {
         return send(new Sending(key, WriteCodec.toBytes(write)));
     }
 
-    /** What an earlier request with the key has written, if there was one. Writes nothing. */
+    /** The result of an earlier request with the key, if there was one. Writes nothing. */
     public CompletableFuture<Answer<Optional<Written>>> find(IdempotencyKey key) {
         if (metadata.image().topic(IdempotencyTopic.NAME) == null) {
             return CompletableFuture.completedFuture(Answer.of(Optional.empty()));
@@ -89,13 +88,13 @@ public final class IdempotentWrites {
         if (!ports.loop().offer(sending::send)) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.THROTTLING_QUOTA_EXCEEDED,
+                            ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                             "the gateway has too many requests with an Idempotency-Key: retry in a second"));
         }
         return sending.answer;
     }
 
-    /** One request. Lives on the loop. */
+    /** One request. Owned by the loop. */
     private final class Sending {
         private final IdempotencyKey key;
         private final byte[] content;
@@ -103,7 +102,7 @@ public final class IdempotentWrites {
         private final long startNs = ports.clock().nanoTime();
         private int attempts;
 
-        /** Whether an attempt had no answer, and may have written the records. */
+        /** Whether an attempt got no response, and may have written the records. */
         private boolean isUndecided;
 
         Sending(IdempotencyKey key, byte[] content) {
@@ -130,7 +129,7 @@ public final class IdempotentWrites {
             return owner == PartitionImage.NO_COORDINATOR
                     ? CompletableFuture.completedFuture(
                             Answer.refused(
-                                    Rejection.COORDINATOR_NOT_AVAILABLE,
+                                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                     "no gateway owns the idempotency key yet: retry"))
                     : others.send(owner, write, ports.limits().deliveryTimeoutMs() / 2);
         }
@@ -147,18 +146,18 @@ public final class IdempotentWrites {
         }
 
         private void onRefused(Rejected why) {
-            boolean isUnderWay = why.reason() == Rejection.DUPLICATE_RESOURCE;
+            boolean isUnderWay = why.reason() == ErrorCode.DUPLICATE_RESOURCE;
             isUndecided |=
-                    why.reason() == Rejection.NETWORK_EXCEPTION
-                            || why.reason() == Rejection.REQUEST_TIMED_OUT;
-            // What is under way may be an attempt of this very request.
+                    why.reason() == ErrorCode.NETWORK_EXCEPTION
+                            || why.reason() == ErrorCode.REQUEST_TIMED_OUT;
+            // The request in progress may be an earlier attempt of this one.
             int patienceMs =
                     isUnderWay && !isUndecided ? UNDER_WAY_MS : ports.limits().deliveryTimeoutMs();
             long waitedMs = (ports.clock().nanoTime() - startNs) / 1_000_000;
             boolean isRetriable =
                     isUnderWay
                             || (TransactionPorts.mayRunAgain(why)
-                                    && why.reason() != Rejection.THROTTLING_QUOTA_EXCEEDED);
+                                    && why.reason() != ErrorCode.THROTTLING_QUOTA_EXCEEDED);
             if (isRetriable && waitedMs < patienceMs) {
                 ports.loop().schedule(BACKOFF.delayMs(++attempts), this::send);
             } else {

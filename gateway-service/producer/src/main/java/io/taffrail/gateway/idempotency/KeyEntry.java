@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of the topic of idempotency keys. Its key has the 16 bytes of the key's hash, its value
- * a version (0), the 16 bytes of the request's fingerprint, and the places of its records.
+ * A record of the idempotency key topic. Its key is the 16-byte hash of the idempotency key. Its
+ * value is a version (0), the request's 16-byte fingerprint, and the positions of its records.
  */
 record KeyEntry(KeyHash key, KeyHash fingerprint, byte[] places) {
 
@@ -30,7 +30,7 @@ record KeyEntry(KeyHash key, KeyHash fingerprint, byte[] places) {
                 : null;
     }
 
-    /** Null when it is not of a version that is known here. */
+    /** Returns null for an unknown version. */
     static @Nullable KeyEntry read(KeyHash key, @Nullable ByteBuffer value) {
         if (value == null || value.remaining() < 1 + HASH_BYTES || value.get(0) != VERSION) {
             return null;

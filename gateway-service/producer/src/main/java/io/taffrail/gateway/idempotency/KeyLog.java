@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import io.taffrail.protocol.records.BatchReader;
 import io.taffrail.protocol.records.CorruptBatchException;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
-/** Reads the committed entries of one partition of idempotency keys. Lives on the loop. */
+/** Reads the committed entries of one partition of idempotency keys. Owned by the loop. */
 final class KeyLog {
 
     private static final int ENTRY_FETCH_BYTES = 1024;
@@ -52,7 +52,7 @@ final class KeyLog {
         return log.position();
     }
 
-    /** The caller knows the entries before that offset. */
+    /** Skips the entries before the offset, which the caller already knows. */
     void skipTo(long offset) {
         log.seek(Math.max(offset, log.position()));
     }
@@ -106,10 +106,10 @@ final class KeyLog {
                             case Read.Records records -> find(records, key);
                             case Read.OutOfRange _ -> Answer.of(Optional.empty());
                             case Read.Failure failure -> Answer.refused(failure.why());
-                            // The markers of its transaction are still on their way.
+                            // Its transaction's markers have not been written yet.
                             case Read.CaughtUp _ ->
                                     Answer.refused(
-                                            Rejection.OFFSET_NOT_AVAILABLE,
+                                            ErrorCode.OFFSET_NOT_AVAILABLE,
                                             "the entry of this Idempotency-Key is not readable yet: retry");
                         });
     }

@@ -33,8 +33,8 @@ final class KeyMemory {
         return keyCount;
     }
 
-    /** Also above the bound, for what is there already. */
-    @SuppressWarnings("NonAtomicOperationOnVolatileField") // One thread writes.
+    /** May exceed the limit, because the memory is already allocated. */
+    @SuppressWarnings("NonAtomicOperationOnVolatileField") // Only one thread writes.
     void add(long bytes, long keys) {
         takenBytes += bytes;
         keyCount += keys;

@@ -12,7 +12,7 @@ import io.taffrail.gateway.transaction.Places;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.gateway.transaction.WaitingWrite;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.protocol.records.KeyHash;
 import io.taffrail.protocol.wire.KeyedOutcome;
@@ -31,14 +31,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one partition, while this gateway has it. The records of a request and its key are
- * written in one transaction. It commits only when every earlier entry of the partition is known,
- * and none has one of its keys. Of two gateways that write the same key, the later one therefore
- * aborts, whichever transactional ids they use. Lives on the loop.
+ * The idempotency keys of one partition that this gateway owns. A request's records and its key are
+ * written in one transaction. It commits only once every earlier entry of the partition is known,
+ * and none has one of its keys. If two gateways write the same key, the later one therefore aborts,
+ * whichever transactional ids they use. Owned by the loop.
  */
 final class KeyShard implements CommitSteps<KeyShard.Write> {
 
-    /** Clients repeat a request soon, so no lack of memory makes a key go before that. */
+    /** Clients retry soon, so a key is kept at least this long even if memory is short. */
     private static final long ALWAYS_KEPT_MS = 3_600_000;
 
     /** Each partition that fails during a transaction blocks one id until it is available again. */
@@ -71,10 +71,10 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         private final KeyHash fingerprint;
         private final CompletableFuture<Answer<KeyedOutcome>> answer;
 
-        /** Whether a transaction with it may have been committed without a word. */
+        /** Whether a transaction with this write may have committed without a response. */
         private boolean isUndecided;
 
-        /** Whether it only asks for the key. It queues like a write, until the log is read. */
+        /** Whether it only looks up the key. It is queued like a write until the log is read. */
         private final boolean isLookup;
 
         Write(
@@ -138,7 +138,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
 
     private static void rejectAsMoved(CompletableFuture<Answer<KeyedOutcome>> answer) {
         answer.complete(
-                Answer.refused(Rejection.NOT_COORDINATOR, "the idempotency key has moved: retry"));
+                Answer.refused(ErrorCode.NOT_COORDINATOR, "the idempotency key has moved: retry"));
     }
 
     private void makeRoomFor(KeyedWrite keyed, CompletableFuture<Answer<KeyedOutcome>> answer) {
@@ -163,7 +163,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         } catch (RuntimeException unreadable) {
             answer.complete(
                     Answer.refused(
-                            Rejection.INVALID_REQUEST,
+                            ErrorCode.INVALID_REQUEST,
                             "cannot read the records forwarded by another gateway: "
                                     + unreadable.getMessage()));
             return;
@@ -187,7 +187,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
                                     switch (found) {
                                         case Answer.Given<Optional<KeyEntry>>(var entry) -> {
                                             if (entry.isEmpty()) {
-                                                // Its time was over.
+                                                // The entry has expired.
                                                 table.remove(keyed.key());
                                                 submit(keyed, answer);
                                             } else {
@@ -211,18 +211,18 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
                 : Answer.refused(Refusals.ofAnother());
     }
 
-    /** Keys whose time is over are forgotten; the log deletes their entries by itself. */
+    /** Removes expired keys. The topic's retention deletes their entries. */
     void expire() {
         log.firstSince(sinceMs(), table::removeBefore);
     }
 
-    /** Older keys count no more; a topic that keeps all has no limit, which is -1. */
+    /** The time before which keys have expired. A retention of -1 means no limit. */
     private long sinceMs() {
         long keptMs = retentionMs.getAsLong();
         return keptMs < 0 ? 0 : Math.max(0, ports.clock().nowMs() - keptMs);
     }
 
-    /** Only a gateway without index files forgets keys before their time. */
+    /** Only a gateway without index files evicts keys before they expire. */
     private long keptSinceMs() {
         return memory.space().hasFiles() ? sinceMs() : ports.clock().nowMs() - ALWAYS_KEPT_MS;
     }
@@ -231,7 +231,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         return isIncomplete;
     }
 
-    /** The partition belongs to another gateway now, or is loaded again. */
+    /** Called when the partition moves to another gateway, or is reloaded. */
     void close() {
         isClosed = true;
         commits.close();
@@ -295,7 +295,7 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         }
     }
 
-    /** What was committed meanwhile, here or by another gateway, is not written again. */
+    /** A key that was committed meanwhile, here or by another gateway, is not written again. */
     @Override
     public boolean isNeeded(Write write) {
         long offset = table.offset(write.key);
@@ -370,11 +370,11 @@ final class KeyShard implements CommitSteps<KeyShard.Write> {
         write.answer.complete(
                 Answer.refused(
                         write.isUndecided
-                                ? new Rejected(Rejection.REQUEST_TIMED_OUT, why.message())
+                                ? new Rejected(ErrorCode.REQUEST_TIMED_OUT, why.message())
                                 : why));
     }
 
-    /** The log tells it, once the next identity is there. */
+    /** The log reveals the outcome once the producer has been initialized again. */
     @Override
     public void undecided(List<Write> group, Rejected why) {
         group.forEach(write -> write.isUndecided = true);

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.TransactionPorts;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * The partitions of idempotency keys that this gateway has. It has those whose transactional id it
- * coordinates, so that all gateways agree without another vote, and ends of transactions have the
- * shortest way.
+ * The idempotency key partitions that this gateway owns. It owns those whose transactional id it
+ * coordinates, so that all gateways agree without another election, and transactions complete
+ * locally.
  */
 public final class KeyShards {
 
@@ -39,9 +39,9 @@ public final class KeyShards {
     private boolean mayUseSpares;
 
     /**
-     * @param nodeId of this gateway
+     * @param nodeId this gateway's id
      * @param retentionMs how long a key is kept
-     * @param space for the keys of all partitions
+     * @param space the storage for the keys of all partitions
      */
     public KeyShards(
             TransactionPorts ports,
@@ -57,7 +57,7 @@ public final class KeyShards {
         ports.loop().schedule(EXPIRY_MS, this::expire);
     }
 
-    /** The gateway that has the partition, or {@link PartitionImage#NO_COORDINATOR}. */
+    /** The gateway that owns the partition, or {@link PartitionImage#NO_COORDINATOR}. */
     static int owner(int partition, MetadataImage image) {
         PartitionImage state =
                 CoordinatorShards.shardOfTransaction(
@@ -65,7 +65,7 @@ public final class KeyShards {
         return state == null ? PartitionImage.NO_COORDINATOR : state.coordinator();
     }
 
-    /** The metadata has changed. Any thread. */
+    /** Applies a metadata change. Thread-safe. */
     public void follow(MetadataImage image) {
         ports.loop().execute(() -> take(image));
     }
@@ -96,14 +96,14 @@ public final class KeyShards {
         return new KeyShard(ports, partition, retentionMs, () -> mayUseSpares, log, memory);
     }
 
-    /** Any thread. The same write may be sent again after any refusal. */
+    /** Thread-safe. The same write may be retried after any rejection. */
     public CompletableFuture<Answer<KeyedOutcome>> submit(KeyedWrite write) {
         var answer = new CompletableFuture<Answer<KeyedOutcome>>();
         boolean isTaken = ports.loop().offer(() -> pass(write, answer));
         if (!isTaken) {
             answer.complete(
                     Answer.refused(
-                            Rejection.COORDINATOR_NOT_AVAILABLE,
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "gateway " + nodeId + " is overloaded: retry later"));
         }
         return answer;
@@ -114,7 +114,7 @@ public final class KeyShards {
         if (shard == null) {
             answer.complete(
                     Answer.refused(
-                            Rejection.NOT_COORDINATOR,
+                            ErrorCode.NOT_COORDINATOR,
                             "gateway "
                                     + nodeId
                                     + " does not own partition "
@@ -127,7 +127,7 @@ public final class KeyShards {
 
     private void expire() {
         shards.values().forEach(KeyShard::expire);
-        // Keys have expired since, so all of them may fit now.
+        // Reloads incomplete partitions, whose keys may all fit now that some have expired.
         shards.replaceAll((partition, shard) -> {
             if (!shard.isIncomplete()) {
                 return shard;
@@ -138,12 +138,12 @@ public final class KeyShards {
         ports.loop().schedule(EXPIRY_MS, this::expire);
     }
 
-    /** How many keys are kept here. */
+    /** The number of keys on this gateway. */
     public long keyCount() {
         return memory.keyCount();
     }
 
-    /** The memory that they take. */
+    /** The memory used by the keys. */
     public long keyBytes() {
         return memory.takenBytes();
     }

@@ -4,8 +4,8 @@ import io.taffrail.gateway.keys.KeyIndex;
 import io.taffrail.protocol.records.KeyHash;
 
 /**
- * The keys of one partition and the offsets of their entries, which have the rest. A repeated
- * request is rare, so that its entry is read from the log. Pure.
+ * Maps the keys of one partition to the offsets of their entries. Retries are rare, so the rest of
+ * an entry is read from the log when needed. Pure.
  */
 final class KeyTable {
 
@@ -37,7 +37,7 @@ final class KeyTable {
         return true;
     }
 
-    /** Into room that was reserved. */
+    /** The space must have been reserved. */
     void put(KeyHash key, long offset) {
         oldest = Math.min(oldest, offset);
         newest = Math.max(newest, offset);
@@ -48,13 +48,13 @@ final class KeyTable {
         change(() -> index.remove(key));
     }
 
-    /** Forgets the keys whose entries are before that offset. */
+    /** Removes the keys whose entries are before the offset. */
     void removeBefore(long offset) {
         oldest = Math.max(oldest, offset);
         change(() -> index.removeBefore(offset));
     }
 
-    /** Makes room: the older half goes, but no entry from that offset on. */
+    /** Evicts the older half of the keys, but none at or after the given offset. */
     void forgetOldest(long keptFrom) {
         long before = Math.min(keptFrom, oldest + (newest - oldest) / 2 + 1);
         if (newest >= oldest && before > oldest) {
@@ -69,7 +69,7 @@ final class KeyTable {
         memory.add(index.memoryBytes() - bytes, index.size() - keys);
     }
 
-    /** Gives its memory back. */
+    /** Releases its memory. */
     void close() {
         memory.add(-index.memoryBytes(), -index.size());
         index.clear();

@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -15,9 +15,9 @@ import io.taffrail.kernel.metadata.TopicImage;
 import java.util.Map;
 
 /**
- * The topic of idempotency keys, which the first request with one brings into being. Its log
- * deletes entries by their age. Compaction would find nothing, since each key is written once. One
- * thread asks.
+ * The idempotency key topic, which is created by the first request with a key. It uses time-based
+ * retention, because each key is written once and compaction would remove nothing. Used by one
+ * thread.
  */
 final class KeyTopic {
 
@@ -37,7 +37,7 @@ final class KeyTopic {
     private volatile boolean isAsking;
     private volatile Rejected obstacle =
             new Rejected(
-                    Rejection.LEADER_NOT_AVAILABLE,
+                    ErrorCode.LEADER_NOT_AVAILABLE,
                     "topic " + IdempotencyTopic.NAME + " is being created: retry");
 
     KeyTopic(ClusterMetadata metadata, ClusterAdmin admin) {
@@ -45,7 +45,7 @@ final class KeyTopic {
         this.admin = admin;
     }
 
-    /** How many partitions it has; 0 while there is an {@link #obstacle}. */
+    /** The partition count; 0 while there is an {@link #obstacle}. */
     int partitions() {
         MetadataImage image = metadata.image();
         TopicImage topic = image.topic(IdempotencyTopic.NAME);
@@ -56,7 +56,8 @@ final class KeyTopic {
         if (state == null) {
             create(new NewTopic(STATE, DEFAULTED, DEFAULTED, Map.of(), Map.of()));
         } else {
-            // As many replicas as the state of transactions, without which the keys are of no use.
+            // The same replication factor as the transaction state topic, without which the keys
+            // are unusable.
             short replicas = (short) state.partitions().getFirst().replicas().size();
             create(
                     new NewTopic(
@@ -75,7 +76,7 @@ final class KeyTopic {
             admin.createTopic(topic, false)
                     .thenAccept(answer -> {
                         if (answer instanceof Answer.Refused<Done>(Rejected why)
-                                && why.reason() != Rejection.TOPIC_ALREADY_EXISTS) {
+                                && why.reason() != ErrorCode.TOPIC_ALREADY_EXISTS) {
                             obstacle = why;
                         }
                         isAsking = false;
@@ -83,7 +84,7 @@ final class KeyTopic {
         }
     }
 
-    /** Why there is none yet. */
+    /** Why the topic does not exist yet. */
     Rejected obstacle() {
         return obstacle;
     }

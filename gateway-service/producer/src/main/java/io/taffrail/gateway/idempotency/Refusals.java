@@ -1,27 +1,30 @@
 package io.taffrail.gateway.idempotency;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 
-/** Why a request with an idempotency key is not carried out. */
+/** The errors for requests with an idempotency key. */
 final class Refusals {
 
     private Refusals() {}
 
     static Rejected underWay() {
         return new Rejected(
-                Rejection.DUPLICATE_RESOURCE,
+                ErrorCode.DUPLICATE_RESOURCE,
                 "another request with this Idempotency-Key is in progress: retry in a second to get its response");
     }
 
-    /** The result of a lookup, in the code that earlier releases return for empty content. */
+    /**
+     * The result of a lookup for an unused key, with the code that earlier releases return for
+     * empty content.
+     */
     static Rejected unused() {
-        return new Rejected(Rejection.INVALID_REQUEST, "no request has used this Idempotency-Key");
+        return new Rejected(ErrorCode.INVALID_REQUEST, "no request has used this Idempotency-Key");
     }
 
     static Rejected ofAnother() {
         return new Rejected(
-                Rejection.INVALID_RECORD,
+                ErrorCode.INVALID_RECORD,
                 "this Idempotency-Key was used for a request with a different path, header or body, or"
                         + " before one of its topics was recreated: use a new key for each request, and reuse a key"
                         + " only to retry");
@@ -29,7 +32,7 @@ final class Refusals {
 
     static Rejected full(KeyMemory memory) {
         return new Rejected(
-                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "cannot store another Idempotency-Key: the keys of this gateway use "
                         + memory.takenBytes()
                         + " of at most "
@@ -41,7 +44,7 @@ final class Refusals {
 
     static Rejected undecided(Rejected last) {
         return new Rejected(
-                Rejection.REQUEST_TIMED_OUT,
+                ErrorCode.REQUEST_TIMED_OUT,
                 "it is not yet known whether the records were written: retry the same request with the same"
                         + " Idempotency-Key, which writes them exactly once ("
                         + last.message()

@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link AtomicWrite} as gateways pass it on: the topics; the records, each with the number of
- * its topic, partition, timestamp, key, value and headers; and the offsets by group.
+ * Encodes an {@link AtomicWrite} for forwarding between gateways: the topics; the records, each
+ * with its topic's index, partition, timestamp, key, value and headers; and the offsets by group.
  */
 final class WriteCodec {
 
@@ -69,7 +69,7 @@ final class WriteCodec {
     }
 
     /**
-     * @throws RuntimeException when it is not what another gateway has written
+     * @throws RuntimeException if the bytes are not a valid encoding
      */
     static AtomicWrite read(byte[] bytes) {
         var in = new FieldReader(ByteBuffer.wrap(bytes));

@@ -1,13 +1,13 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 
 /**
- * The attempts to append one batch, and the rule for its sequence numbers. Once an attempt may have
- * been appended, the batch is only ever sent again unchanged, and unless it then succeeds, its
- * producer id is never used again: the next batch would be dropped as a duplicate.
+ * Tracks the attempts to append one batch, and protects its sequence numbers. Once an attempt may
+ * have been appended, the batch is only resent unchanged. Unless it then succeeds, its producer id
+ * is never used again, because the next batch would be dropped as a duplicate.
  */
 final class AppendAttempts {
 
@@ -37,14 +37,14 @@ final class AppendAttempts {
         this.timeoutMs = timeoutMs;
     }
 
-    Next onRejected(Rejection reason, long nowMs) {
+    Next onRejected(ErrorCode reason, long nowMs) {
         isUncertain |= reason.mayHaveAppended();
-        if (reason == Rejection.DUPLICATE_SEQUENCE_NUMBER) {
+        if (reason == ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
             return Next.DONE;
         }
         boolean isLate =
                 !countFailure(nowMs)
-                        || (reason == Rejection.KAFKA_STORAGE_ERROR
+                        || (reason == ErrorCode.KAFKA_STORAGE_ERROR
                                 && nowMs - startMs >= STORAGE_ERROR_MS_MAX);
         if (isLate) {
             return Next.FAIL;
@@ -53,7 +53,7 @@ final class AppendAttempts {
             return isUncertain ? Next.FAIL : Next.NEW_PRODUCER;
         }
         // An exceeded quota is reported at once, so that the sender slows down.
-        boolean isRetried = reason.isRetriable() && reason != Rejection.THROTTLING_QUOTA_EXCEEDED;
+        boolean isRetried = reason.isRetriable() && reason != ErrorCode.THROTTLING_QUOTA_EXCEEDED;
         return isRetried ? Next.RETRY : Next.FAIL;
     }
 
@@ -76,7 +76,7 @@ final class AppendAttempts {
     Rejected failure(Rejected last) {
         return isUncertain && !last.reason().mayHaveAppended()
                 ? new Rejected(
-                        last.reason().isRetriable() ? last.reason() : Rejection.REQUEST_TIMED_OUT,
+                        last.reason().isRetriable() ? last.reason() : ErrorCode.REQUEST_TIMED_OUT,
                         last.message() + " (an earlier attempt may have stored the records)")
                 : last;
     }

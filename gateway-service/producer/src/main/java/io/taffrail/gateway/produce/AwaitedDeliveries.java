@@ -1,7 +1,7 @@
 package io.taffrail.gateway.produce;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -67,7 +67,7 @@ public final class AwaitedDeliveries implements Deliveries {
             return refusal(0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Rejected(Rejection.REQUEST_TIMED_OUT, "the write was interrupted: retry");
+            return new Rejected(ErrorCode.REQUEST_TIMED_OUT, "the write was interrupted: retry");
         }
     }
 
@@ -75,7 +75,7 @@ public final class AwaitedDeliveries implements Deliveries {
         return offsets.length;
     }
 
-    /** Why the record was not written, or null when it was. */
+    /** Why the record was not written, or null if it was. */
     public @Nullable Rejected refusal(int record) {
         return refusals[record];
     }
@@ -84,15 +84,14 @@ public final class AwaitedDeliveries implements Deliveries {
         return partitions[record];
     }
 
-    /** -1 when acks=0 did not wait to learn it. */
+    /** -1 with acks=0. */
     public long offset(int record) {
         return offsets[record];
     }
 
     /**
-     * The time that a record has in the log.
-     *
-     * @param sent the record with that number
+     * The record's timestamp in the log.
+     * @param sent the record at that index
      */
     public long timestampMs(int record, NewRecord sent) {
         return logAppendTimeMs >= 0 ? logAppendTimeMs : sent.timestampMs();

@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.protocol.records.BatchHeader;
 import java.nio.ByteBuffer;
 
-/** Gives a finished batch another producer, from sequence 0; its records stay as they are. */
+/** Rewrites a built batch with another producer id and sequence 0. Its records are unchanged. */
 final class BatchIdentity {
 
     private static final int PRODUCER_ID_AT = 43;

@@ -13,7 +13,7 @@ import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -27,8 +27,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes records from every request and socket and hands each to its partition's lane. It refuses
- * records that cannot be sent at once and one by one: no request waits for a full buffer.
+ * Routes the records of all requests and sockets to their partitions' lanes. A record that cannot
+ * be sent is rejected immediately and individually, so no request blocks on a full buffer.
  */
 public final class BatchingProducer {
 
@@ -50,9 +50,9 @@ public final class BatchingProducer {
     private record LaneKey(TopicPartition partition, Acks acks) {}
 
     /**
-     * @param schemas that records are written with
-     * @param topics what each topic requires of its records
-     * @param afterRequests runs a task behind the request threads that are waiting for a CPU
+     * @param schemas the schemas that records are encoded with
+     * @param topics each topic's requirements for its records
+     * @param afterRequests queues a task after the request threads that are waiting for a CPU
      */
     public BatchingProducer(
             PartitionWriter writer,
@@ -79,11 +79,10 @@ public final class BatchingProducer {
     }
 
     /**
-     * Sends records to a topic; the record at index i is reported to the sink as {@code firstTag +
+     * Sends records to a topic. The record at index i is reported to the sink as {@code firstTag +
      * i}.
-     *
-     * @param sender whose records they are, who may write to the topic
-     * @param found the topic, possibly from long ago: records are partitioned by its present state
+     * @param sender the caller, who is authorized to write to the topic
+     * @param found the topic, which may be stale; records are partitioned by its current state
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
     public void send(
@@ -100,7 +99,7 @@ public final class BatchingProducer {
         if (topic == null || form == null) {
             return;
         }
-        // All records are in their batches before the first batch leaves.
+        // All records are appended to their batches before the first batch is sent.
         Set<PartitionLane> lanesUsed = new LinkedHashSet<>();
         StableKeys keys = stableKeys(topic, form);
         long bytes = 0;
@@ -131,7 +130,7 @@ public final class BatchingProducer {
         }
     }
 
-    /** The same in a form that was asked for before. */
+    /** Sends one record in a form that was looked up earlier. */
     public void sendOne(
             CallerAccess sender,
             TopicImage topic,
@@ -160,7 +159,7 @@ public final class BatchingProducer {
         };
     }
 
-    /** How records of that topic are written now; refused as long as that is not known. */
+    /** The current record form of the topic. Rejected while its schemas are unknown. */
     public Answer<RecordForm> form(TopicImage topic) {
         return forms.of(topic);
     }
@@ -171,7 +170,7 @@ public final class BatchingProducer {
         return versions.areSeveral() ? new StableKeys(storedKeys, topic, versions) : null;
     }
 
-    /** The same record with the partition that it would go to now. */
+    /** A copy of the record with the partition that it would currently go to. */
     public Answer<NewRecord> placed(TopicImage topic, NewRecord record) {
         // The partition follows from the stored key. An invalid record is rejected when it is sent.
         Answer<NewRecord> stored = Answer.of(record);
@@ -183,10 +182,8 @@ public final class BatchingProducer {
     }
 
     /**
-     * The record with the partition that it goes to, for a sender that writes it by itself; or why
-     * the topic does not take it.
-     *
-     * @param form of the topic
+     * Validates, encodes and partitions a record, for a caller that writes it itself.
+     * @param form the topic's record form
      * @param keys see {@link #stableKeys}
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
@@ -207,7 +204,7 @@ public final class BatchingProducer {
                 });
     }
 
-    /** The record as the topic stores it, or why it does not take it from that sender. */
+    /** The record as the topic stores it, or the reason why it is rejected for this sender. */
     private static Answer<Write> stored(
             CallerAccess sender,
             TopicImage topic,
@@ -324,7 +321,7 @@ public final class BatchingProducer {
     /** Removes the lanes of deleted topics, so that short-lived topics do not use up memory. */
     public void keepOnly(Predicate<String> topicExists) {
         if (lanes.keySet().removeIf(key -> !topicExists.test(key.partition().topic()))) {
-            // A new lane for the same partition counts from 0, which the old producer id has
+            // A new lane for the same partition starts at sequence 0, which the old producer id has
             // already used.
             producerIds.forget();
         }
@@ -333,21 +330,22 @@ public final class BatchingProducer {
     }
 
     /**
-     * Whether half of the memory for unacknowledged records is taken. A sender that can wait for
-     * its own records should then do so, since records are refused when the memory is full.
+     * Whether more than half of the memory for unacknowledged records is in use. A sender that can
+     * wait for its own records should then do so, because records are rejected when the memory is
+     * full.
      */
     public boolean isCrowded() {
         return budget.takenBytes() > budget.limitBytes() / 2;
     }
 
-    /** The memory that unacknowledged records take now. */
+    /** The memory used by unacknowledged records. */
     public long bufferedBytes() {
         return budget.takenBytes();
     }
 
     private Rejected bufferFull() {
         return new Rejected(
-                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "the gateway is buffering "
                         + budget.takenBytes()
                         + " of "
@@ -355,10 +353,10 @@ public final class BatchingProducer {
                         + " bytes of unacknowledged records: retry in a second");
     }
 
-    /** The refusal of a record that is too large for its topic. */
+    /** The rejection of a record that is too large for its topic. */
     public static Rejected tooLarge(TopicImage topic, long weight, int limit) {
         return new Rejected(
-                Rejection.MESSAGE_TOO_LARGE,
+                ErrorCode.MESSAGE_TOO_LARGE,
                 "the record has "
                         + weight
                         + " bytes, but topic "
@@ -370,7 +368,7 @@ public final class BatchingProducer {
 
     private static Rejected noSuchPartition(TopicImage topic, int partition) {
         return new Rejected(
-                Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                 "topic "
                         + topic.name()
                         + " has no partition "

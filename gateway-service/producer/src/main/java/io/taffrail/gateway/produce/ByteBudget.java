@@ -2,7 +2,7 @@ package io.taffrail.gateway.produce;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The memory that records may take between their request and their acknowledgement, in all. */
+/** The total memory limit for records between their request and their acknowledgement. */
 final class ByteBudget {
 
     private final long limitBytes;

@@ -9,7 +9,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.ProducerSeats.Seat;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -26,8 +26,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Sends records that are written only if their keys have not changed. Such a record is in no batch
- * with others, since each is judged by itself. Any thread.
+ * Sends records that are written only if their keys have not changed. Each has its own batch,
+ * because each condition is checked separately. Thread-safe.
  */
 public final class ConditionalProducer {
 
@@ -54,12 +54,11 @@ public final class ConditionalProducer {
     }
 
     /**
-     * Sends a record, and retries while the leader moves. It is not written twice, and never to
-     * another topic of the same name. An appended record is reported with its stored timestamp.
-     *
-     * @param sender whose record it is, who may write to the topic
-     * @param form of the topic, which the record has already
-     * @param record names its partition
+     * Sends a record, and retries during leader changes. It is never written twice, or to another
+     * topic of the same name. An appended record is reported with its stored timestamp.
+     * @param sender the caller, who is authorized to write to the topic
+     * @param form the topic's record form, which the record already has
+     * @param record must specify its partition
      * @param recordBytesMax the topic's {@code max.message.bytes}
      */
     public CompletableFuture<Answer<AppendOutcome>> send(
@@ -80,12 +79,12 @@ public final class ConditionalProducer {
         return new Sending(topic, record, condition).begin();
     }
 
-    /** Forgets deleted topics. */
+    /** Removes the state of deleted topics. */
     public void keepOnly(Predicate<String> topicExists) {
         seats.keepOnly(topicExists);
     }
 
-    /** The attempts for one record, one after the other. */
+    /** The sequential attempts for one record. */
     private final class Sending {
 
         private final UUID topicId;
@@ -114,7 +113,7 @@ public final class ConditionalProducer {
             if (topic == null || !topic.id().equals(topicId)) {
                 return CompletableFuture.completedFuture(
                         Answer.refused(
-                                Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                 "topic " + partition.topic() + " was deleted during the write"));
             }
             AppendCondition current = attempts.isUncertain() ? condition.repeated() : condition;

@@ -3,16 +3,16 @@ package io.taffrail.gateway.produce;
 import io.taffrail.kernel.fault.Rejected;
 
 /**
- * Receives the outcome of records. Tags are numbers that the sender gave; consecutive records of
- * one batch are reported in one call. Calls come from any thread and must return at once.
+ * Receives the outcome of records. Tags are numbers chosen by the sender. Consecutive records of
+ * one batch are reported in one call. Calls come from any thread and must not block.
  */
 public interface Deliveries {
 
     /**
-     * Records {@code firstTag} and on were written at {@code baseOffset} and on.
-     *
-     * @param baseOffset -1 when acks=0 did not wait to learn it
-     * @param logAppendTimeMs the time that the log gave the records, or -1 when it kept theirs
+     * Reports that the records from {@code firstTag} were written at consecutive offsets from
+     * {@code baseOffset}.
+     * @param baseOffset -1 with acks=0
+     * @param logAppendTimeMs the log append time, or -1 if the records kept their own timestamps
      */
     void delivered(int firstTag, int count, int partition, long baseOffset, long logAppendTimeMs);
 

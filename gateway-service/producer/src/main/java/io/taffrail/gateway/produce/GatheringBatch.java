@@ -15,9 +15,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch and the senders of its records. Consecutive records of one sender are kept as a run, so
- * that a request of a thousand lines is answered with one call. Guarded by its lane's lock until it
- * is sent; afterwards only its answer touches it.
+ * A batch and the senders of its records. Consecutive records of one sender form a run, so that a
+ * request of a thousand lines is completed with one call. Guarded by its lane's lock until it is
+ * sent, and afterwards accessed only by its response handler.
  */
 final class GatheringBatch {
 
@@ -70,8 +70,7 @@ final class GatheringBatch {
     }
 
     /**
-     * Divides the records into two batches, in their order and with their senders.
-     *
+     * Splits the records into two batches, preserving their order and senders.
      * @param built the bytes of this batch, with at least two records
      */
     List<GatheringBatch> halves(ByteBuffer built) {
@@ -118,7 +117,7 @@ final class GatheringBatch {
     }
 
     /**
-     * @param baseOffset -1 when it is not known
+     * @param baseOffset -1 if unknown
      */
     void delivered(int partition, long baseOffset, long logAppendTimeMs) {
         long offset = baseOffset;

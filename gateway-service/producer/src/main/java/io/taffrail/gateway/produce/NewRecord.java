@@ -14,11 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that is to be written.
- *
+ * A record to produce.
  * @param value null for a tombstone
- * @param partition the partition that was asked for, or {@link #ANY_PARTITION}
- * @param timestampMs the time that the record carries
+ * @param partition the requested partition, or {@link #ANY_PARTITION}
+ * @param timestampMs the record's timestamp
  */
 public record NewRecord(
         byte @Nullable [] key,
@@ -31,7 +30,7 @@ public record NewRecord(
 
     public static final int ANY_PARTITION = -1;
 
-    /** The memory that a waiting record takes beside its own bytes. */
+    /** The memory that a queued record uses in addition to its own bytes. */
     private static final int OVERHEAD_BYTES = 64;
 
     private static final int HEADER_OVERHEAD_BYTES = 8;
@@ -51,13 +50,13 @@ public record NewRecord(
                 key, value, headers, otherPartition, timestampMs, keyOrigin, valueOrigin);
     }
 
-    /** The same record, whose request declares the value to be JSON. */
+    /** A copy whose value is declared to be JSON. */
     public NewRecord withJsonValue() {
         return new NewRecord(
                 key, value, headers, partition, timestampMs, keyOrigin, DataOrigin.JSON);
     }
 
-    /** The same record, whose key or value is JSON's null instead of missing. */
+    /** A copy whose key or value is a JSON null instead of absent. */
     NewRecord withJsonNull(boolean isKey) {
         byte[] json = {'n', 'u', 'l', 'l'};
         return new NewRecord(
@@ -70,7 +69,7 @@ public record NewRecord(
                 valueOrigin);
     }
 
-    /** The same record with an encoded key or value. */
+    /** A copy with an encoded key or value. */
     NewRecord withEncoded(boolean isKey, byte[] data, List<RecordHeader> newHeaders) {
         return isKey
                 ? new NewRecord(
@@ -91,7 +90,7 @@ public record NewRecord(
                         DataOrigin.UNSTATED);
     }
 
-    /** The same record with the bytes, the schema header and the partition of a stored key. */
+    /** A copy with the bytes, the schema header and the partition of a stored key. */
     public NewRecord withStoredKey(StoredKey stored) {
         List<RecordHeader> all = headersExcept(SchemaHeader.name(true));
         if (stored.header() != null) {
@@ -101,8 +100,8 @@ public record NewRecord(
     }
 
     /**
-     * The same record with a key or value that the encoder has produced. The schema id stays in the
-     * header if that names the same schema and message type. Otherwise it stays in the prefix.
+     * A copy with a key or value that the encoder has produced. The schema id stays in the header
+     * if that names the same schema and message type. Otherwise it stays in the prefix.
      */
     public NewRecord withPrefixed(boolean isKey, byte[] data, DataEncoder encoder) {
         SchemaHeader header = schemaHeader(isKey);
@@ -149,7 +148,7 @@ public record NewRecord(
         return BatchWriter.sizeOfSingle(key, value, headers);
     }
 
-    /** A bound on the memory that the record takes while it waits. */
+    /** An upper estimate of the memory that the record uses while it is queued. */
     public int weightBytes() {
         int weight = OVERHEAD_BYTES;
         weight += key == null ? 0 : key.length;

@@ -14,14 +14,16 @@ import io.taffrail.schema.format.GivenData.Notation;
 import io.taffrail.schema.format.Misfit;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes a record that was read and is posted again with the schemas that it was read with. */
+/**
+ * Encodes a record that was consumed and is produced again, using the schemas that it was read
+ * with.
+ */
 public record OriginalSchemas(KnownSchemas schemas, String topic) {
 
     /**
      * Returns the same record if it names no schema for the topic or no longer matches it. The
      * topic's latest schema then applies.
-     *
-     * @param form of the topic, whose own schema a foreign one must not bypass
+     * @param form the topic's form; another topic's schema must not bypass the topic's own
      */
     NewRecord encode(NewRecord record, boolean isKey, @Nullable DataForm form) {
         byte[] data = isKey ? record.key() : record.value();

@@ -16,16 +16,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records on their way to one partition under one setting of acks. One request is in flight;
- * what arrives meanwhile gathers into the next, so that the batch grows with the load and a lone
- * record waits for nothing. With acks=all the batches carry a producer id, so that a retry after a
- * lost answer is not written twice.
+ * Batches the records for one partition and acks setting. One request is in flight, and records
+ * that arrive meanwhile accumulate in the next batch. Batches therefore grow with the load, and a
+ * single record is sent without delay. With acks=all, batches carry a producer id, so that a retry
+ * after a lost response is not written twice.
  *
- * <p>The lane's lock guards its fields; it is never held while the network or a sink is called.
+ * <p>The lane's lock guards its fields. It is never held during a call to the network or a sink.
  */
 final class PartitionLane {
 
-    /** With this many senders, a request to the broker costs as much as a few of theirs. */
+    /**
+     * With this many senders in a batch, a broker request costs as much as a few of their requests.
+     */
     private static final int CROWD = 4;
 
     private final TopicPartition partition;
@@ -40,7 +42,7 @@ final class PartitionLane {
 
     private final ArrayDeque<GatheringBatch> waiting = new ArrayDeque<>();
 
-    /** Parts of rejected batches. They are sent first, and take no further records. */
+    /** The halves of rejected batches. They are sent first, and accept no additional records. */
     private final ArrayDeque<GatheringBatch> rejected = new ArrayDeque<>();
 
     private boolean isSending;
@@ -68,13 +70,13 @@ final class PartitionLane {
         this.afterRequests = afterRequests;
     }
 
-    /** Takes a record that the budget has counted; {@link #kick} sends it. */
+    /** Queues a record that is already counted in the budget. {@link #kick} sends it. */
     synchronized void append(
             NewRecord record, Deliveries sink, int tag, int weight, int batchBytesMax) {
         GatheringBatch last = waiting.peekLast();
         if (last == null || !last.append(record, sink, tag, weight)) {
             var next = new GatheringBatch(batchBytesMax, clock.nowMs());
-            // A first record always fits: the log decides whether it is too large.
+            // The first record always fits. The broker decides whether it is too large.
             next.append(record, sink, tag, weight);
             waiting.add(next);
         }
@@ -202,8 +204,8 @@ final class PartitionLane {
     }
 
     /**
-     * Whether the log has the batch is not known, so its sequences are spent: under the same id the
-     * next batch could pass for a duplicate.
+     * It is unknown whether the log has the batch, so its sequence numbers cannot be reused. With
+     * the same producer id, the next batch could be dropped as a duplicate.
      */
     private void abandonIdentity() {
         identity = null;

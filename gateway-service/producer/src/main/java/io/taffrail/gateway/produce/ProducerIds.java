@@ -7,9 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producer id that all lanes share: sequences belong to a partition, so one id serves all of
- * them. A lane with a sequence error gives it up and gets the next one, while the other lanes keep
- * theirs.
+ * The producer id that all lanes share, which is possible because sequences are per partition. A
+ * lane with a sequence error abandons the id and gets a new one, while the other lanes keep theirs.
  */
 final class ProducerIds {
 
@@ -20,7 +19,9 @@ final class ProducerIds {
         this.source = source;
     }
 
-    /** The id for a lane that has none. A lane that gave one up must call {@link #forget} first. */
+    /**
+     * The id for a lane that has none. A lane that abandoned an id must call {@link #forget} first.
+     */
     CompletableFuture<Answer<ProducerIdentity>> next() {
         CompletableFuture<Answer<ProducerIdentity>> shared;
         synchronized (this) {
@@ -32,7 +33,7 @@ final class ProducerIds {
         return shared;
     }
 
-    /** The next lane that asks gets a new id. */
+    /** Makes the next request return a new id. */
     synchronized void forget() {
         current = null;
     }

@@ -1,10 +1,9 @@
 package io.taffrail.gateway.produce;
 
 /**
- * The bounds of the batching producer.
- *
- * @param bufferBytes what records may take in memory, in all, until they are acknowledged
+ * The limits of the batching producer.
+ * @param bufferBytes the total memory for unacknowledged records
  * @param requestTimeoutMs how long a leader may wait for its followers
- * @param deliveryTimeoutMs how long a record is tried before its sender gets an error
+ * @param deliveryTimeoutMs how long a record is retried before its sender gets an error
  */
 public record ProducerLimits(long bufferBytes, int requestTimeoutMs, int deliveryTimeoutMs) {}

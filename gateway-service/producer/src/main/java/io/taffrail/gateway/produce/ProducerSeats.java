@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Producer ids for records that are sent one by one, several at a time to a partition. Each record
- * has a seat of its own while it is on its way, since the log takes the sequences of a producer in
- * their order. There are as many seats as there were records under way at once. Any thread.
+ * A pool of producer ids for records that are sent individually and concurrently to a partition.
+ * Each record in flight has its own producer id, because the log accepts a producer's sequences
+ * only in order. The pool grows to the peak number of records in flight. Thread-safe.
  */
 final class ProducerSeats {
 
@@ -27,7 +27,7 @@ final class ProducerSeats {
         this.source = source;
     }
 
-    /** Requests a new producer id when all seats are taken. */
+    /** Requests a new producer id if all pooled ones are in use. */
     CompletableFuture<Answer<Seat>> take(TopicPartition partition) {
         Queue<Seat> seats = free.get(partition);
         Seat known = seats == null ? null : seats.poll();
@@ -36,7 +36,7 @@ final class ProducerSeats {
                 : source.get().thenApply(response -> response.map(id -> new Seat(id, 0)));
     }
 
-    /** Only for a seat whose sequence is certain. */
+    /** Only for a producer whose next sequence is certain. */
     void giveBack(TopicPartition partition, Seat seat) {
         free.computeIfAbsent(partition, _ -> new ConcurrentLinkedQueue<>()).add(seat);
     }

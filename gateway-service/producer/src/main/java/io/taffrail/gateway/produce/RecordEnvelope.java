@@ -16,20 +16,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one record written as {@code {"key","value","headers","partition","timestamp"}}. A string
- * is stored as its text, {@code {"base64":".."}} as its bytes, null as no value, and all else as
- * the JSON that was written, digit by digit; {@code key_format} and {@code value_format} say
- * otherwise.
+ * Parses a record written as {@code {"key","value","headers","partition","timestamp"}}. A string is
+ * stored as its text, {@code {"base64":".."}} as its bytes, null as no value, and anything else as
+ * the exact JSON text, unless {@code key_format} or {@code value_format} specifies otherwise.
  *
- * <p>Unknown members beside a value are ignored. Without a value, an unknown member may be a
- * misspelt value, and the record would be a tombstone by mistake. So it is refused, and a tombstone
- * needs {@code "value":null}.
+ * <p>Unknown fields are ignored if there is a value. Without one, an unknown field may be a
+ * misspelt value, which would turn the record into a tombstone. It is therefore rejected, and a
+ * tombstone needs {@code "value":null}.
  */
 public final class RecordEnvelope {
 
     private RecordEnvelope() {}
 
-    /** An envelope that cannot be read; the message says which member, and what it should be. */
+    /** An envelope that cannot be parsed. The message names the field and its expected format. */
     public static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -45,7 +44,7 @@ public final class RecordEnvelope {
             this.fault = fault;
         }
 
-        /** The message for a record that stands in a text, behind that many lines of it. */
+        /** The message for a record that follows the given number of lines in a larger text. */
         public String inText(int linesBefore) {
             return fault == null
                     ? "line " + (linesBefore + 1) + ": " + getMessage()
@@ -54,14 +53,14 @@ public final class RecordEnvelope {
     }
 
     /**
-     * @param nowMs the timestamp of a record that brings none
+     * @param nowMs the default timestamp
      */
     public static NewRecord parse(byte[] bytes, int from, int to, long nowMs) throws Malformed {
         return parse(bytes, from, to, nowMs, "");
     }
 
     /**
-     * @param other a member that is its reader's business
+     * @param other an additional field that the caller handles
      */
     public static NewRecord parse(byte[] bytes, int from, int to, long nowMs, String other)
             throws Malformed {
@@ -87,7 +86,7 @@ public final class RecordEnvelope {
         return read(new JsonObject(bytes, from, to), keyFormat, valueFormat, nowMs, other);
     }
 
-    /** Reads the members of an object whose formats are known. */
+    /** Reads the fields of an object whose formats are known. */
     public static NewRecord read(
             JsonObject members, DataFormat keyFormat, DataFormat valueFormat, long nowMs)
             throws Malformed {
@@ -168,7 +167,7 @@ public final class RecordEnvelope {
         return isBytes ? Notation.UNSTATED : Notation.JSON;
     }
 
-    /** Refuses a record without a value, unless it is a tombstone. */
+    /** Rejects a record without a value, unless it is clearly a tombstone. */
     private static void requireMeant(boolean hasKey, @Nullable String stranger) throws Malformed {
         if (stranger != null) {
             throw new Malformed(

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.DataForm;
 import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.SchemaHeader;
 import io.taffrail.schema.format.GivenData;
 import io.taffrail.schema.format.GivenData.Notation;
@@ -13,13 +13,13 @@ import io.taffrail.schema.format.Misfit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the records of a topic are written: with the schemas that it has at the moment. Immutable.
- *
+ * How the records of a topic are encoded, given its current schemas. Immutable.
  * @param keys null for keys without a schema
  * @param values null for values without a schema
- * @param isDone whether the records have this form already
+ * @param isDone whether the records are already encoded
  * @param originals null to ignore the schemas that records name
- * @param keyVersions of a compacted topic, or none if its stored keys are not to be looked up
+ * @param keyVersions the key schema versions of a compacted topic, or none to skip the lookup of
+ * stored keys
  */
 public record RecordForm(
         @Nullable DataForm keys,
@@ -28,24 +28,26 @@ public record RecordForm(
         @Nullable OriginalSchemas originals,
         KeyVersions keyVersions) {
 
-    /** Of a topic that stores records as they come. */
+    /** For a topic that stores records unchanged. */
     static final RecordForm PLAIN = new RecordForm(null, null, true);
 
     public RecordForm(@Nullable DataForm keys, @Nullable DataForm values, boolean isDone) {
         this(keys, values, isDone, null, KeyVersions.NONE);
     }
 
-    /** The same for a record whose key is in the log already, as it is there. */
+    /** The form for a record whose key already has its stored encoding. */
     public RecordForm withStoredKey() {
         return new RecordForm(null, values, isDone, originals, KeyVersions.NONE);
     }
 
-    /** The same for records that {@link #encode} has made. */
+    /** The form for records that {@link #encode} has returned. */
     public RecordForm done() {
         return new RecordForm(keys, values, true);
     }
 
-    /** The record as it is stored, or why it does not fit. A missing key or value stays missing. */
+    /**
+     * The record as it is stored, or its schema violation. A missing key or value stays missing.
+     */
     public Answer<NewRecord> encode(NewRecord record) {
         NewRecord encoded = record;
         if (originals != null) {
@@ -79,7 +81,7 @@ public record RecordForm(
                 form.require(header, data);
                 return record;
             } catch (Misfit e) {
-                // An edited copy of a record has JSON, and still the header of the original.
+                // An edited copy of a record has JSON data but still the original's header.
                 if (!GivenData.beginsAsJson(data)) {
                     throw e;
                 }
@@ -89,13 +91,13 @@ public record RecordForm(
                 isKey, form.encode(data, notation), record.headersWithoutSchema(isKey));
     }
 
-    /** Why the sender may not write that record, or null. A token names keys as text. */
+    /** Why the sender may not write the record, or null. A token's scope lists keys as text. */
     @Nullable Rejected objection(CallerAccess sender, NewRecord record) {
         byte[] key = record.key();
         if (sender.scope() == null || key == null) {
             return sender.objectionToRecord(key);
         }
-        // The header would make readers see another key than the one that the token allows.
+        // The header would make consumers decode a different key than the token allows.
         if (record.schemaHeader(true) != null) {
             return sender.objectionToRecord(null);
         }
@@ -105,7 +107,7 @@ public record RecordForm(
 
     private static Rejected misfit(String what, Misfit why) {
         return new Rejected(
-                why.isTooLarge() ? Rejection.MESSAGE_TOO_LARGE : Rejection.INVALID_RECORD,
+                why.isTooLarge() ? ErrorCode.MESSAGE_TOO_LARGE : ErrorCode.INVALID_RECORD,
                 "the " + what + " " + why.getMessage());
     }
 }

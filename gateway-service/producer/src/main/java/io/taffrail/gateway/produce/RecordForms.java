@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds how records of a topic are written now; asked once for each batch. Any thread. */
+/** Looks up the current record form of a topic, once per batch. Thread-safe. */
 final class RecordForms {
 
     private static final Answer<RecordForm> PLAIN = Answer.of(RecordForm.PLAIN);
@@ -27,13 +27,13 @@ final class RecordForms {
     private final Predicate<String> isCompacted;
     private final ConcurrentHashMap<String, Topic> topics = new ConcurrentHashMap<>();
 
-    /** The last form of a topic, which is made anew when its schemas or settings change. */
+    /** A topic's cached form, which is rebuilt when its schemas or settings change. */
     private static final class Topic {
         private volatile Last last = new Last(null, SchemaNeeds.NONE, false, PLAIN);
     }
 
     /**
-     * @param state of what was registered then
+     * @param state the registry's state when the form was built
      */
     private record Last(
             @Nullable Object state,
@@ -42,7 +42,7 @@ final class RecordForms {
             Answer<RecordForm> form) {}
 
     /**
-     * @param needs what a topic asks for by its settings
+     * @param needs the schema requirements of a topic's settings
      */
     RecordForms(
             KnownSchemas schemas,
@@ -53,14 +53,14 @@ final class RecordForms {
         this.needs = needs;
     }
 
-    /** Refused as long as it is not known whether the topic has schemas. */
+    /** Rejected while it is unknown whether the topic has schemas. */
     Answer<RecordForm> of(TopicImage image) {
         if (image.internal()) {
             return PLAIN;
         }
         Topic topic = topics.get(image.name());
         if (topic == null) {
-            // Its schema may have been registered just now, at another gateway.
+            // Its schema may have just been registered at another gateway.
             schemas.catchUp();
             topic = topics.computeIfAbsent(image.name(), _ -> new Topic());
         }
@@ -108,7 +108,7 @@ final class RecordForms {
         return need == SchemaNeed.NONE ? null : new OnlyEncoded(encoded);
     }
 
-    /** Forgets deleted topics. */
+    /** Removes the forms of deleted topics. */
     void keepOnly(Predicate<String> topicExists) {
         topics.keySet().removeIf(topic -> !topicExists.test(topic));
     }

@@ -6,7 +6,7 @@ import io.taffrail.gateway.schema.KeyVersions;
 import io.taffrail.gateway.schema.StoredKeys;
 import io.taffrail.gateway.schema.StoredKeys.Rows;
 import io.taffrail.gateway.schema.StoredKeys.StoredKey;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,8 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives records the bytes and the partition with which their keys are already stored. Compaction
- * compares bytes, and these differ between the versions of a key schema. For one batch and thread.
+ * Gives records the key bytes and the partition with which their keys are already stored.
+ * Compaction compares bytes, which differ between versions of a key schema. An instance serves one
+ * batch on one thread.
  */
 public final class StableKeys {
 
@@ -32,7 +33,8 @@ public final class StableKeys {
     private @Nullable Answer<Rows> rows;
 
     /**
-     * @param otherTombstones for the other encodings of a deleted key, to be written first
+     * @param otherTombstones tombstones for the other encodings of a deleted key, to be written
+     * first
      */
     record Write(NewRecord record, List<NewRecord> otherTombstones) {
 
@@ -41,7 +43,7 @@ public final class StableKeys {
             return otherTombstones.isEmpty()
                     ? Answer.of(record)
                     : Answer.refused(
-                            Rejection.INVALID_RECORD,
+                            ErrorCode.INVALID_RECORD,
                             ("the key is stored in %d encodings or partitions, but a tombstone in an"
                                             + " atomic write deletes only one: use DELETE /topics/{topic}/table/{key}")
                                     .formatted(otherTombstones.size() + 1));

@@ -5,9 +5,9 @@ import io.taffrail.kernel.metadata.TopicImage;
 import java.util.random.RandomGenerator;
 
 /**
- * Where records without a key go: all to one partition until it has had a batch's worth, then to
- * another by chance (KIP-480, KIP-794). Scattering each record alone would make small batches of
- * all. Partitions without a leader are passed over while others have one.
+ * Chooses the partition for records without a key: one partition until it has received a full
+ * batch, then another at random (KIP-480, KIP-794). Choosing per record would make all batches
+ * small. Partitions without a leader are skipped if any partition has one.
  */
 final class StickyPartition {
 

@@ -17,7 +17,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.SchemaConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.StateTopics;
@@ -32,9 +32,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a topic by name, and creates it when a producer names it first and {@code
- * auto.create.topics.enable} allows, as Kafka does. Only creation waits; it belongs on a virtual
- * thread.
+ * Looks up topics by name. As in Kafka, a topic is created on the first write if {@code
+ * auto.create.topics.enable} allows it. Only creation blocks, and must run on a virtual thread.
  */
 public final class TopicDirectory {
 
@@ -49,7 +48,9 @@ public final class TopicDirectory {
 
     private volatile Settings settings;
 
-    /** The effective settings under one image, kept because each look-up costs a request. */
+    /**
+     * The effective settings for one metadata image, cached because every request looks them up.
+     */
     private record Settings(
             MetadataImage image,
             EffectiveConfigs configs,
@@ -66,10 +67,11 @@ public final class TopicDirectory {
             SchemaNeeds schemas) {}
 
     /**
-     * @param admin changes the cluster for a caller
-     * @param properties settings in Kafka's names that hold where the cluster has none, such as
-     *     {@code auto.create.topics.enable}
-     * @param creationTimeoutMs how long a new topic may take to be made, and to get its leaders
+     * @param admin returns an admin client that acts for a caller
+     * @param properties settings, under Kafka's names, that apply if the cluster does not set them,
+     * such as {@code auto.create.topics.enable}
+     * @param creationTimeoutMs the time allowed to create a topic, and for its partitions to get
+     * leaders
      */
     public TopicDirectory(
             ClusterMetadata metadata,
@@ -91,26 +93,23 @@ public final class TopicDirectory {
         return metadata.image();
     }
 
-    /**
-     * The same for callers that pass the reason on to their client when the cluster is not known
-     * yet.
-     */
+    /** The metadata image, or an error for the client if the metadata has not been loaded yet. */
     public Answer<MetadataImage> known() {
         return metadata.known();
     }
 
-    /** The topic, for a caller that may know of it. */
+    /** Returns the topic if the caller may describe it. */
     public Answer<TopicImage> find(String name, CallerAccess caller) {
         Rejected objection = caller.objection(Operation.DESCRIBE, ResourceKind.TOPIC, name);
         return objection == null ? metadata.topic(name) : Answer.refused(objection);
     }
 
     /**
-     * The topic for a caller that may write to it, made now if need be, once its partitions have
-     * leaders.
+     * Returns the topic if the caller may write to it. If necessary, creates the topic and waits
+     * until its partitions have leaders.
      */
     public Answer<TopicImage> findOrCreate(String name, CallerAccess caller) {
-        // First, so that no one learns which topics there are.
+        // Authorize first, so that the error does not reveal which topics exist.
         Rejected objection = caller.objection(Operation.WRITE, ResourceKind.TOPIC, name);
         if (objection == null) {
             objection = StateTopics.writeObjection(name);
@@ -127,22 +126,25 @@ public final class TopicDirectory {
         }
         Optional<String> ofName = TopicNames.objection(name);
         if (ofName.isPresent()) {
-            return Answer.refused(Rejection.INVALID_TOPIC_EXCEPTION, ofName.get());
+            return Answer.refused(ErrorCode.INVALID_TOPIC_EXCEPTION, ofName.get());
         }
         return isCreationAllowed() ? create(name, caller) : metadata.topic(name);
     }
 
-    /** The topic as it is now: during an upload it can grow, or be deleted and recreated. */
+    /**
+     * The current state of the topic. During an upload it can gain partitions, or be deleted and
+     * recreated.
+     */
     public Answer<TopicImage> refresh(TopicImage earlier) {
         return metadata.topic(earlier.name());
     }
 
-    /** The largest batch, and so the largest record, that the topic takes. */
+    /** The topic's maximum batch size, which also limits the size of a record. */
     public int recordBytesMax(String topic) {
         return rules(topic).recordBytesMax();
     }
 
-    /** Whether the topic keeps the last record of each key, and so needs keys. */
+    /** Whether the topic is compacted, and therefore requires keys. */
     public boolean isCompacted(String topic) {
         return rules(topic).isCompacted();
     }
@@ -156,20 +158,20 @@ public final class TopicDirectory {
                                 < partition.neededInSync(rules(id.topic()).minInSyncReplicas()));
     }
 
-    /** What the topic asks of its records by the schema registry. */
+    /** The topic's schema validation requirements. */
     public SchemaNeeds schemaNeeds(String topic) {
         return rules(topic).schemas();
     }
 
     /**
-     * Why the topic does not take such a record, or null. The broker would refuse the whole batch
-     * for it.
+     * Returns why the topic would reject the record, or null. The broker would reject the whole
+     * batch.
      */
     public @Nullable Rejected objection(String topic, NewRecord record, long nowMs) {
         TopicRules rules = rules(topic);
         if (rules.isCompacted() && record.key() == null) {
             return new Rejected(
-                    Rejection.INVALID_RECORD,
+                    ErrorCode.INVALID_RECORD,
                     "topic " + topic + " is compacted and the record has no key");
         }
         long ageMs = nowMs - record.timestampMs();
@@ -177,7 +179,7 @@ public final class TopicDirectory {
         return isTimely || !rules.hasOwnTimes()
                 ? null
                 : new Rejected(
-                        Rejection.INVALID_TIMESTAMP,
+                        ErrorCode.INVALID_TIMESTAMP,
                         "timestamp "
                                 + record.timestampMs()
                                 + " is too far from the current time for topic "
@@ -185,7 +187,7 @@ public final class TopicDirectory {
                                 + ": see message.timestamp.before.max.ms and message.timestamp.after.max.ms");
     }
 
-    /** The settings of the cluster as this node sees them now. */
+    /** The cluster settings currently in effect on this node. */
     public EffectiveConfigs configs() {
         return current().configs();
     }
@@ -247,7 +249,7 @@ public final class TopicDirectory {
                 image, new EffectiveConfigs(image, nodeId, properties), new ConcurrentHashMap<>());
     }
 
-    /** For those who may create this topic or any, as in Kafka. */
+    /** As in Kafka, requires the CREATE permission on the topic or the cluster. */
     private Answer<TopicImage> create(String name, CallerAccess caller) {
         if (caller.objectionOnCluster(Operation.CREATE) != null) {
             Rejected objection = caller.objection(Operation.CREATE, ResourceKind.TOPIC, name);
@@ -263,8 +265,8 @@ public final class TopicDirectory {
                 return await(name);
             }
             Rejected why = refused.rejected();
-            if (why.reason() == Rejection.TOPIC_ALREADY_EXISTS) {
-                // Another request created it, or this one did and its answer was lost.
+            if (why.reason() == ErrorCode.TOPIC_ALREADY_EXISTS) {
+                // Another request created it, or this request did and the response was lost.
                 return await(name);
             }
             long waitedMs = (clock.nanoTime() - begunNs) / 1_000_000;
@@ -275,10 +277,10 @@ public final class TopicDirectory {
         }
     }
 
-    /** No controller answers during an election, so the request is tried again. */
+    /** No controller responds during an election, so the request is retried. */
     private static boolean isControllerAway(Rejected why) {
-        return why.reason() == Rejection.NETWORK_EXCEPTION
-                || why.reason() == Rejection.NOT_CONTROLLER;
+        return why.reason() == ErrorCode.NETWORK_EXCEPTION
+                || why.reason() == ErrorCode.NOT_CONTROLLER;
     }
 
     private Answer<TopicImage> await(String name) {
@@ -287,7 +289,7 @@ public final class TopicDirectory {
         return topic != null
                 ? Answer.of(topic)
                 : Answer.refused(
-                        Rejection.LEADER_NOT_AVAILABLE,
+                        ErrorCode.LEADER_NOT_AVAILABLE,
                         "topic "
                                 + name
                                 + " was created but has no leaders after "

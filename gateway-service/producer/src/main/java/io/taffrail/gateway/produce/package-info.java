@@ -1,7 +1,7 @@
 /**
- * The batching producer behind HTTP and WebSocket: records of many requests share one Produce
- * request per partition. Callers on any thread append under their lane's lock; outcomes are
- * reported on the connection's thread, outside of the lock.
+ * The batching producer for HTTP and WebSocket: the records of many requests share one Produce
+ * request per partition. Callers on any thread append while holding their lane's lock. Results are
+ * reported on the connection's thread, without the lock.
  */
 @NullMarked
 package io.taffrail.gateway.produce;

@@ -11,7 +11,7 @@ import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -25,16 +25,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a write before any of it is sent: what its caller may do, and what the topics take. So a
- * record that is refused is named, and costs no transaction. May wait for a topic to be made, so it
- * belongs on a virtual thread.
+ * Authorizes and validates an atomic write before any of it is sent, so that the error identifies
+ * the rejected record and no transaction is aborted. May block while a topic is created, so it must
+ * run on a virtual thread.
  */
 public final class Admission {
 
-    /** Their places must fit into one record of the topic of idempotency keys. */
+    /** The positions of all records must fit in one record of the idempotency key topic. */
     public static final int RECORDS_MAX = 10_000;
 
-    /** A topic, and how its records are written. */
+    /** A topic and the encoding of its records. */
     private record Target(TopicImage topic, RecordForm form, @Nullable StableKeys keys) {}
 
     /** Reserves the memory of records that a schema has made larger, such as by default values. */
@@ -54,7 +54,7 @@ public final class Admission {
         this.clock = clock;
     }
 
-    /** For one topic, which was found for the caller. */
+    /** Validates a write to one topic, which has already been looked up for the caller. */
     public Answer<AtomicWrite> admit(
             CallerAccess caller, TopicImage topic, List<NewRecord> records, Expansion expansion) {
         Answer<RecordForm> found = producer.form(topic);
@@ -64,7 +64,7 @@ public final class Admission {
         return admit(caller, topic, form, records, expansion);
     }
 
-    /** The same with a form that the caller has chosen. */
+    /** Validates a write to one topic, with a record form chosen by the caller. */
     public Answer<AtomicWrite> admit(
             CallerAccess caller,
             TopicImage topic,
@@ -87,7 +87,10 @@ public final class Admission {
                 : Answer.refused(objection);
     }
 
-    /** For any topics and groups. Nothing is made before all rights are there. */
+    /**
+     * Validates a write to any topics and groups. No topic is created until all permissions have
+     * been checked.
+     */
     public Answer<AtomicWrite> admit(CallerAccess caller, AtomicWrite asked, Expansion expansion) {
         Rejected objection = objectionToAll(caller, asked);
         if (objection != null) {
@@ -159,7 +162,7 @@ public final class Admission {
         return topic != null && topic.partition(partition.partition()) != null
                 ? null
                 : new Rejected(
-                        Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "cannot commit an offset for partition "
                                 + partition
                                 + ", which does not exist");
@@ -168,7 +171,7 @@ public final class Admission {
     private @Nullable Rejected objection(int recordCount) {
         if (recordCount > RECORDS_MAX) {
             return new Rejected(
-                    Rejection.RECORD_LIST_TOO_LARGE,
+                    ErrorCode.RECORD_LIST_TOO_LARGE,
                     "the atomic write has more than "
                             + RECORDS_MAX
                             + " records, which is the limit"
@@ -177,13 +180,13 @@ public final class Admission {
         return objection(topics.image());
     }
 
-    /** Why the cluster has no transactions, or null. */
+    /** Returns why the cluster does not support transactions, or null. */
     private static @Nullable Rejected objection(MetadataImage image) {
         short level = image.featureLevel(RulesLevels.FEATURE);
         return level >= RulesLevels.TRANSACTIONS
                 ? null
                 : new Rejected(
-                        Rejection.UNSUPPORTED_VERSION,
+                        ErrorCode.UNSUPPORTED_VERSION,
                         "transactions require "
                                 + RulesLevels.FEATURE
                                 + " level "

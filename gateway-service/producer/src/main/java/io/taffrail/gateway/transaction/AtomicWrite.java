@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is written as a whole or not at all.
- *
- * @param records each of which names its partition
- * @param nextOffsets by group: the next record to read in each partition
- * @param members by group: the member that commits; a group without one is not fenced
+ * Records and offsets that are committed atomically.
+ * @param records the records, each with its partition set
+ * @param nextOffsets by group, the next offset to read in each partition
+ * @param members by group, the committing member; a group without one is not fenced
  */
 public record AtomicWrite(
         List<TopicRecord> records,
@@ -24,7 +23,9 @@ public record AtomicWrite(
         this(records, nextOffsets, Map.of());
     }
 
-    /** The same, committed only while the member has the partitions of its group's offsets. */
+    /**
+     * Returns a copy that commits only while the member owns the partitions of its group's offsets.
+     */
     public AtomicWrite fencedBy(Committer member) {
         Map<String, Committer> all = new HashMap<>(members);
         all.put(member.group(), member);
@@ -35,13 +36,13 @@ public record AtomicWrite(
         return members.getOrDefault(group, Committer.outside(group));
     }
 
-    /** Records of one topic. */
+    /** A write to a single topic. */
     public static AtomicWrite of(String topic, List<NewRecord> records) {
         return new AtomicWrite(
                 records.stream().map(record -> new TopicRecord(topic, record)).toList(), Map.of());
     }
 
-    /** A bound on the memory that it takes while it waits. */
+    /** An upper bound on the memory that the write uses while it is queued. */
     public long weightBytes() {
         long bytes = 0;
         for (TopicRecord record : records) {

@@ -8,55 +8,51 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the owner of writes does at the steps of {@link GroupCommit}. Called on the loop; each write
- * gets to its end once.
+ * Callbacks for the steps of {@link GroupCommit}. Called on the event loop. Each write is completed
+ * exactly once.
  */
 public interface CommitSteps<W extends WaitingWrite> {
 
     /**
-     * A transactional id was initialized: its earlier transactions are committed or aborted.
-     *
-     * @param ready to be run when writes may go on
+     * A transactional id was initialized, so its earlier transactions are committed or aborted.
+     * @param ready must be run when writes may proceed
      */
     void begun(Runnable ready);
 
-    /** How many more ids each transactional id has, for the time that it is blocked. */
+    /** The number of spare ids that each transactional id can use while it is blocked. */
     int spareIds();
 
-    /**
-     * Whether a write that comes to its turn is still to be carried out. One that is not has
-     * reached its end.
-     */
+    /** Whether a dequeued write must still be run. If not, it is already complete. */
     boolean isNeeded(W write);
 
-    /** Where {@link #last} writes to, or null when it writes nothing. */
+    /** The partition that {@link #last} writes to, or null if it writes nothing. */
     @Nullable TopicPartition lastPartition();
 
     /**
-     * All records are written.
-     *
-     * @param places where those of each write are
-     * @return what is to be written beside them in the same transaction, or null
+     * Called when all records have been written.
+     * @param places the record positions of each write
+     * @return additional records to write in the same transaction, or null
      */
     @Nullable PartitionRecords last(List<W> group, List<Places> places, ProducerIdentity producer);
 
     /**
-     * The last records are written.
-     *
-     * @param mayCommit receives false to run the writes again; so does the lack of a result
+     * Called when the last records have been written.
+     * @param mayCommit receives false to retry the writes; they are also retried if it receives no
+     * result
      */
     void confirm(List<W> group, PartitionRecords last, Consumer<Boolean> mayCommit);
 
     /**
-     * @param last what {@link #last} gave
+     * @param last the result of {@link #last}
      */
     void committed(List<W> group, List<Places> places, @Nullable PartitionRecords last);
 
-    /** Nothing of it is committed. */
+    /** No part of the write is committed. */
     void refused(W write, Rejected why);
 
     /**
-     * Whether they are committed is not known. The next identity is begun after that is decided.
+     * It is unknown whether the writes are committed. The next producer identity is initialized
+     * only after that is decided.
      */
     void undecided(List<W> group, Rejected why);
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** The writes that share a transaction, by the partitions and groups that they are for. Pure. */
+/** The writes that share a transaction, grouped by partition and consumer group. Pure. */
 final class GatheredWrites {
 
     private final List<AtomicWrite> writes;
@@ -18,7 +18,7 @@ final class GatheredWrites {
     private final Map<Committer, Map<TopicPartition, Long>> nextOffsets = new LinkedHashMap<>();
 
     /**
-     * @param batchBytesMax what a topic takes in a batch
+     * @param batchBytesMax returns the maximum batch size of a topic
      */
     GatheredWrites(
             List<AtomicWrite> writes,
@@ -37,7 +37,7 @@ final class GatheredWrites {
                                                 to, producer, batchBytesMax.applyAsInt(to.topic())))
                         .add(record.record(), write, i);
             }
-            // Of two that commit for one partition, the later one counts.
+            // If two writes commit an offset for the same partition, the later one wins.
             AtomicWrite asked = writes.get(write);
             asked.nextOffsets()
                     .forEach((group, offsets) ->
@@ -56,7 +56,7 @@ final class GatheredWrites {
         return nextOffsets;
     }
 
-    /** Where the records of each write are, once all are written. */
+    /** The record positions of each write. Valid once all records are written. */
     List<Places> places() {
         List<Places> places =
                 writes.stream().map(write -> new Places(write.records().size())).toList();

@@ -5,33 +5,33 @@ import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.Trouble.Kind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes that share transactions: while some are under way, what arrives gathers into the next one.
- * Each transactional id has one transaction at a time, and is begun when it is needed. Lives on its
- * loop.
+ * Groups writes into shared transactions: writes that arrive while transactions are in progress are
+ * collected for the next one. Each transactional id runs one transaction at a time, and is
+ * initialized on demand. Confined to its event loop.
  */
 public final class GroupCommit<W extends WaitingWrite> {
 
     private static final int WAKE_MS = 20;
 
-    /** How long those who had the last answers may take to send their next writes. */
+    /** How long to wait for the clients of the previous transaction to send their next writes. */
     private static final int RETURN_MS = 2;
 
     /**
-     * How soon the main id is tried again. A successor initializes only that one, so an open
-     * transaction of a spare lasts until its timeout.
+     * The delay before the main id is retried. A successor initializes only the main id, so an open
+     * transaction of a spare id lasts until it times out.
      */
     private static final int SPARE_MS = 10_000;
 
     private static final Rejected NOT_STARTED =
             new Rejected(
-                    Rejection.REQUEST_TIMED_OUT,
+                    ErrorCode.REQUEST_TIMED_OUT,
                     "this transaction was not started, because other transactions took too long: retry");
 
     private final TransactionPorts ports;
@@ -75,7 +75,7 @@ public final class GroupCommit<W extends WaitingWrite> {
 
     /**
      * @param ids transactional ids that nothing else uses
-     * @param isEager whether to begin before there is anything to write
+     * @param isEager whether to initialize before the first write arrives
      */
     public GroupCommit(
             TransactionPorts ports, List<String> ids, boolean isEager, CommitSteps<W> steps) {
@@ -88,7 +88,7 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
-    /** Takes a write, which reaches one of the ends of {@link CommitSteps}. */
+    /** Queues a write. Its result is reported through {@link CommitSteps}. */
     public void add(W write) {
         if (isOver) {
             steps.refused(write, gone());
@@ -100,7 +100,9 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
-    /** What the loop has in its queue may come into the same transaction. */
+    /**
+     * Waits until the loop is idle, so that writes in its task queue can join the same transaction.
+     */
     private void gather() {
         if (!isGathering) {
             isGathering = true;
@@ -112,13 +114,13 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
-    /** As {@link #add}, before all others. */
+    /** Like {@link #add}, but at the front of the queue. */
     public void putBack(List<W> writes) {
         line.putBack(writes);
         goOn();
     }
 
-    /** Refuses what waits and what comes. A transaction that is under way ends. */
+    /** Rejects queued and future writes. A transaction in progress runs to completion. */
     public void close() {
         isOver = true;
         goOn();
@@ -173,8 +175,8 @@ public final class GroupCommit<W extends WaitingWrite> {
     }
 
     /**
-     * Clients that wait for each answer come back together. The first of them would begin a
-     * transaction alone, and all others would wait for its end.
+     * Clients that wait for each response send their next writes at about the same time. Otherwise
+     * the first would start a transaction alone, and all others would wait for it.
      */
     private boolean areMoreExpected(Producer producer) {
         return line.size() < producer.lastWrites
@@ -194,7 +196,7 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
-    /** For writes whose time ends, and for an identity that could not be begun. */
+    /** Schedules a wake-up to expire writes and to retry a failed initialization. */
     private void wakeLater() {
         if (!isAwake) {
             isAwake = true;
@@ -208,7 +210,9 @@ public final class GroupCommit<W extends WaitingWrite> {
         }
     }
 
-    /** An id can be blocked for long by its last transaction, so the next one is tried too. */
+    /**
+     * An id can be blocked by its last transaction for a long time, so the next id is tried too.
+     */
     private void beginIdle() {
         for (Producer producer : producers) {
             if (!producer.isBusy) {
@@ -245,7 +249,7 @@ public final class GroupCommit<W extends WaitingWrite> {
             case Answer.Refused<ProducerIdentity>(Rejected why) -> {
                 producer.isBusy = false;
                 obstacle = why;
-                if (why.reason() == Rejection.CONCURRENT_TRANSACTIONS) {
+                if (why.reason() == ErrorCode.CONCURRENT_TRANSACTIONS) {
                     useNextId(producer);
                 }
                 if (Trouble.kind(why.reason()) == Kind.FINAL) {
@@ -272,7 +276,7 @@ public final class GroupCommit<W extends WaitingWrite> {
                 .start(steps.lastPartition());
     }
 
-    /** A transaction and those who wait for it. */
+    /** A transaction in progress and the writes that wait for it. */
     private final class Running implements TransactionRun.Last {
         private final Producer producer;
         private final ProducerIdentity identity;
@@ -334,7 +338,7 @@ public final class GroupCommit<W extends WaitingWrite> {
 
     private Rejected full() {
         return new Rejected(
-                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                 "the gateway is buffering "
                         + line.bytes()
                         + " bytes of writes that are waiting for a transaction, and the limit is "
@@ -344,7 +348,7 @@ public final class GroupCommit<W extends WaitingWrite> {
 
     private static Rejected gone() {
         return new Rejected(
-                Rejection.NOT_COORDINATOR,
+                ErrorCode.NOT_COORDINATOR,
                 "another gateway now handles this request: send it there");
     }
 }

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a transaction writes to one partition: batches that are sent one after the other, and whose
- * records they have. Pure.
+ * The batches that a transaction writes to one partition, sent one at a time, and the write that
+ * each record belongs to. Pure.
  */
 public final class PartitionRecords {
 
@@ -24,7 +24,7 @@ public final class PartitionRecords {
     private final BatchWriter writer;
     private final List<Batch> batches = new ArrayList<>();
 
-    /** Of each record: the number of its write, and its own within that. */
+    /** Two entries per record: the index of its write, and its index within that write. */
     private int[] owners = new int[2 * FIRST_RECORDS];
 
     private int count;
@@ -42,18 +42,18 @@ public final class PartitionRecords {
         }
     }
 
-    /** Receives where a record is. */
+    /** Receives the position of a record. */
     @FunctionalInterface
     public interface Visitor {
 
         /**
-         * @param logAppendTimeMs -1 when the record kept its own time
+         * @param logAppendTimeMs -1 if the record kept its own timestamp
          */
         void visit(int write, int record, long offset, long logAppendTimeMs);
     }
 
     /**
-     * @param batchBytesMax what the topic takes in a batch
+     * @param batchBytesMax the topic's maximum batch size
      */
     public PartitionRecords(
             TopicPartition partition, ProducerIdentity producer, int batchBytesMax) {
@@ -79,10 +79,10 @@ public final class PartitionRecords {
         return writer.append(record.timestampMs(), record.key(), record.value(), record.headers());
     }
 
-    /** Ends the last batch; to be called before the first is sent. */
+    /** Completes the last batch. Must be called before the first batch is sent. */
     void finish() {
         if (!writer.isEmpty()) {
-            // Sequences begin with 0 in each transaction.
+            // Sequence numbers start at 0 in each transaction.
             writer.producer(producer.id(), producer.epoch(), finishedCount).transactional();
             batches.add(new Batch(writer.build(), finishedCount));
             finishedCount = count;
@@ -106,18 +106,18 @@ public final class PartitionRecords {
         batches.get(batch).logAppendTimeMs = at.logAppendTimeMs();
     }
 
-    /** Of the first record, once it is written. */
+    /** The offset of the first record. Valid once it is written. */
     public long firstOffset() {
         return batches.getFirst().baseOffset;
     }
 
-    /** Whether the log has nothing between the records, once they are written. */
+    /** Whether the records have consecutive offsets. Valid once they are written. */
     public boolean isContiguous() {
         Batch last = batches.getLast();
         return last.baseOffset - firstOffset() == last.firstRecord;
     }
 
-    /** Shows all records, once they are written. */
+    /** Visits all records. Valid once they are written. */
     public void forEach(Visitor visitor) {
         for (int i = 0; i < batches.size(); i++) {
             Batch batch = batches.get(i);

@@ -4,7 +4,7 @@ import io.taffrail.kernel.metadata.FieldReader;
 import io.taffrail.kernel.metadata.FieldWriter;
 import java.nio.ByteBuffer;
 
-/** Where the records of a write are, in the order of the write. */
+/** The partitions, offsets and timestamps of a write's records, in the order of the write. */
 public final class Places {
 
     private final int[] partitions;
@@ -40,8 +40,8 @@ public final class Places {
     }
 
     /**
-     * The count, and then runs of records that follow each other in one partition and have one
-     * time: how many, partition, first offset, timestamp.
+     * Encodes the record count, followed by runs of consecutive records with the same partition and
+     * timestamp. A run is: length, partition, first offset, timestamp.
      */
     public byte[] toBytes() {
         var out = new FieldWriter();

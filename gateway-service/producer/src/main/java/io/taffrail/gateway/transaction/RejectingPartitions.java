@@ -2,14 +2,14 @@ package io.taffrail.gateway.transaction;
 
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions that reject writes for a reason that the metadata does not show, such as a full
- * disk. Each attempt aborts the other writes of its transaction, so attempts become rare. Pure.
+ * Tracks partitions that reject writes for a reason that the metadata does not show, such as a full
+ * disk. Each attempt aborts the other writes of its transaction, so attempts back off. Pure.
  */
 final class RejectingPartitions {
 
@@ -22,7 +22,7 @@ final class RejectingPartitions {
 
     void onTrouble(Trouble trouble, long nowNs) {
         TopicPartition partition = trouble.partition();
-        if (partition == null || trouble.why().reason() != Rejection.KAFKA_STORAGE_ERROR) {
+        if (partition == null || trouble.why().reason() != ErrorCode.KAFKA_STORAGE_ERROR) {
             return;
         }
         pauses.values().removeIf(pause -> nowNs - pause.startNs() > 2 * PAUSE_NS_MAX);
@@ -31,7 +31,7 @@ final class RejectingPartitions {
         pauses.put(partition, new Pause(trouble.why(), nowNs, lengthNs));
     }
 
-    /** Its last rejection, or null if a write may try it. */
+    /** The partition's last rejection, or null if a write may be attempted. */
     @Nullable Rejected rejection(TopicPartition partition, long nowNs) {
         Pause pause = pauses.get(partition);
         return pause == null || nowNs - pause.startNs() >= pause.lengthNs() ? null : pause.why();

@@ -3,10 +3,10 @@ package io.taffrail.gateway.transaction;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.produce.NewRecord;
 
-/** A record and the topic that it is for. */
+/** A record and its destination topic. */
 public record TopicRecord(String topic, NewRecord record) {
 
-    /** Where it goes, once the record names its partition. */
+    /** The destination. Valid once the record's partition is set. */
     TopicPartition partition() {
         return new TopicPartition(topic, record.partition());
     }

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.Trouble.Kind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs atomic writes under transactional ids of this gateway. A gateway that starts again has the
- * same ids, and so ends what its last run has left open. Any thread may write.
+ * Runs atomic writes under this gateway's transactional ids. A restarted gateway uses the same ids,
+ * which ends the transactions that its previous run left open. Thread-safe.
  */
 public final class TransactionPool {
 
-    /** Each id has a transaction at a time, and each transaction the writes of many requests. */
+    /** Each id runs one transaction at a time, which contains the writes of many requests. */
     private static final int IDS = 8;
 
     private static final int RETRY_MS = 50;
@@ -27,7 +27,7 @@ public final class TransactionPool {
     private final GroupCommit<Write> commits;
 
     /**
-     * @param nodeId of this gateway
+     * @param nodeId the id of this gateway
      */
     public TransactionPool(TransactionPorts ports, int nodeId) {
         this.ports = ports;
@@ -51,8 +51,8 @@ public final class TransactionPool {
     }
 
     /**
-     * Completes when readers of committed records see all of it, or when nothing of it will be
-     * committed. REQUEST_TIMED_OUT says that neither is known.
+     * Completes when the whole write is visible to {@code read_committed} consumers, or when none
+     * of it will be committed. REQUEST_TIMED_OUT means that the result is unknown.
      */
     public CompletableFuture<Answer<Places>> write(AtomicWrite write) {
         var answer = new CompletableFuture<Answer<Places>>();
@@ -61,7 +61,7 @@ public final class TransactionPool {
         if (!isTaken) {
             answer.complete(
                     Answer.refused(
-                            Rejection.THROTTLING_QUOTA_EXCEEDED,
+                            ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                             "the gateway has too many pending transactions: retry in a second"));
         }
         return answer;
@@ -122,7 +122,7 @@ public final class TransactionPool {
         public void undecided(List<Write> group, Rejected why) {
             var unknown =
                     new Rejected(
-                            Rejection.REQUEST_TIMED_OUT,
+                            ErrorCode.REQUEST_TIMED_OUT,
                             "it is not known whether the transaction was committed ("
                                     + why.message()
                                     + "): check for its records before you retry, or send such requests with an Idempotency-Key");

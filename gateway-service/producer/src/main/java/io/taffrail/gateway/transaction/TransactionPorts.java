@@ -10,13 +10,12 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * What transactions need of their gateway.
- *
- * @param loop on which all of them live
- * @param limits of their times and of the memory of what waits
+ * The gateway services that transactions depend on.
+ * @param loop runs all transactions
+ * @param limits the timeouts, and the memory limit for queued writes
  * @param batchBytesMax the {@code max.message.bytes} of a topic
- * @param isUnwritable whether a partition cannot be written to now
- * @param onCommitted told how many nanoseconds a transaction has taken
+ * @param isUnwritable whether a partition currently rejects writes
+ * @param onCommitted receives the duration of a transaction, in nanoseconds
  */
 public record TransactionPorts(
         Transactions transactions,
@@ -34,7 +33,7 @@ public record TransactionPorts(
         return Trouble.kind(why.reason()) != Trouble.Kind.FINAL;
     }
 
-    /** The reading of the stopwatch after so many milliseconds. */
+    /** The monotonic time, in nanoseconds, that many milliseconds from now. */
     public long inMs(long ms) {
         return clock.nanoTime() + ms * NS_PER_MS;
     }

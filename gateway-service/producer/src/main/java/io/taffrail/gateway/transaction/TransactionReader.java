@@ -13,10 +13,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a transaction written as {@code {"records":[{"topic",..}],"offsets":{"group":[{"topic",
- * "partition","offset"}]}}}. A record has the members of {@link RecordEnvelope} beside its topic.
- * An offset is that of the last processed record, as everywhere over HTTP. Errors are {@link
- * IllegalArgumentException}s that say which member is wrong.
+ * Parses a transaction of the form {@code {"records":[{"topic",..}],"offsets":{"group":[{"topic",
+ * "partition","offset"}]}}}. A record has a topic and the fields of {@link RecordEnvelope}. As
+ * everywhere in the HTTP API, an offset is that of the last processed record. Errors are {@link
+ * IllegalArgumentException}s that name the invalid field.
  */
 public final class TransactionReader {
 
@@ -25,7 +25,7 @@ public final class TransactionReader {
             "{\"offsets\":{\"group\":[{\"topic\":\"name\",\"partition\":0,\"offset\":42},..]}}";
     private static final Set<String> PLACE = Set.of("topic", "partition", "offset");
 
-    /** The limit of a string in the records of the offsets topic. */
+    /** The maximum length of a string in the records of the offsets topic. */
     private static final int GROUP_BYTES_MAX = Short.MAX_VALUE;
 
     private static final int OFFSETS_MAX = 50_000;
@@ -33,9 +33,9 @@ public final class TransactionReader {
     private TransactionReader() {}
 
     /**
-     * @param bytes that the members are places in
-     * @param records null when there are none
-     * @param offsets null when there are none
+     * @param bytes the JSON text that the fields point into
+     * @param records null if there are none
+     * @param offsets null if there are none
      */
     public static AtomicWrite read(
             byte[] bytes, @Nullable JsonObject records, @Nullable JsonObject offsets, long nowMs) {

@@ -4,7 +4,7 @@ import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import java.util.List;
 
-/** Where the records of a transaction are, in JSON. */
+/** Writes the positions of a transaction's records as JSON. */
 public final class TransactionResults {
 
     private TransactionResults() {}

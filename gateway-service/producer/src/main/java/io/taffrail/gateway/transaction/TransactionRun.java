@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.Ended.Result;
 import io.taffrail.gateway.transaction.Trouble.Kind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One transaction, from its first record to its end. A request that may succeed a moment later is
- * sent again, for a short time only, since the writes of others wait for the same transaction.
- * Lives on its loop.
+ * Runs one transaction, from its first record to its commit or abort. Retriable errors are retried
+ * only briefly, because other clients' writes wait for the same transaction. Confined to its event
+ * loop.
  */
 final class TransactionRun {
 
@@ -43,10 +43,12 @@ final class TransactionRun {
     private boolean isOver;
     private @Nullable Trouble trouble;
 
-    /** What is written after all other records, because it contains their positions. */
+    /**
+     * Supplies the records that are written last, because they contain the positions of all others.
+     */
     interface Last {
 
-        /** Null for nothing. */
+        /** Null if there are none. */
         @Nullable PartitionRecords records();
 
         /** See {@link CommitSteps#confirm}. */
@@ -69,18 +71,19 @@ final class TransactionRun {
         this.patientUntilNs = ports.inMs(PATIENCE_MS);
     }
 
-    /** What follows a refusal that is not tried again. */
+    /** Handles a rejection that is not retried. */
     @FunctionalInterface
     private interface OnRefused {
 
         /**
-         * @param isRepeated whether the same request was sent before, and may have been carried out
+         * @param isRepeated whether the request was sent before, and may therefore have taken
+         * effect
          */
         void accept(Rejected why, boolean isRepeated);
     }
 
     /**
-     * @param lastPartition where the last records go to, or null
+     * @param lastPartition the partition of the last records, or null
      */
     void start(@Nullable TopicPartition lastPartition) {
         List<TopicPartition> partitions = new ArrayList<>();
@@ -115,7 +118,7 @@ final class TransactionRun {
                                 (why, _) -> onTrouble(new Trouble(why, null, committer))));
     }
 
-    /** A leader that is paused or cut off never responds, but the cluster notices its absence. */
+    /** A paused or partitioned leader never responds, but the cluster detects its absence. */
     private void watch() {
         if (isLastSent || isOver || unanswered == 0) {
             return;
@@ -153,7 +156,7 @@ final class TransactionRun {
     }
 
     private void onTrouble(Trouble met) {
-        // The first says why; others may only follow from it.
+        // Keep the first error, because later ones may be its consequences.
         trouble = trouble == null ? met : trouble;
         onAnswered();
     }
@@ -202,7 +205,7 @@ final class TransactionRun {
             abort(
                     Trouble.ofAll(
                             new Rejected(
-                                    Rejection.TRANSACTION_ABORTABLE,
+                                    ErrorCode.TRANSACTION_ABORTABLE,
                                     "another gateway may have written the same idempotency key: retry")));
         }
     }
@@ -213,9 +216,9 @@ final class TransactionRun {
                 ports.inMs(ports.limits().deliveryTimeoutMs()),
                 next -> end(new Ended(Result.COMMITTED, next, null)),
                 (why, isRepeated) -> {
-                    // An answer that was lost may have been a yes.
+                    // A lost response may have reported success.
                     boolean isKnown =
-                            why.reason() == Rejection.TRANSACTION_ABORTABLE
+                            why.reason() == ErrorCode.TRANSACTION_ABORTABLE
                                     || !isRepeated && Trouble.kind(why.reason()) != Kind.RETRIABLE;
                     end(
                             new Ended(
@@ -227,7 +230,7 @@ final class TransactionRun {
 
     private void abort(Trouble why) {
         if (why.kind() == Kind.OF_TRANSACTION) {
-            // Whoever begins anew aborts it.
+            // The next initialization of the id aborts it.
             end(new Ended(Result.ABORTED, null, why));
             return;
         }
@@ -252,7 +255,7 @@ final class TransactionRun {
     private boolean isBlockedBy(Trouble met) {
         TopicPartition partition = met.partition();
         return partition != null
-                && (met.why().reason() == Rejection.NOT_ENOUGH_REPLICAS_AFTER_APPEND
+                && (met.why().reason() == ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND
                         || ports.isUnwritable().test(partition));
     }
 
@@ -282,7 +285,10 @@ final class TransactionRun {
         request.get().thenAccept(response -> goOn(() -> response.accept(onGiven, onRejected)));
     }
 
-    /** A fault ends this transaction. Otherwise its producer would stay busy for ever. */
+    /**
+     * Runs a step on the loop. An unexpected exception ends the transaction, because its producer
+     * would otherwise stay busy forever.
+     */
     private void goOn(Runnable step) {
         ports.loop()
                 .execute(() -> {
@@ -292,7 +298,7 @@ final class TransactionRun {
                         LOG.error("unexpected error in a transaction of {}", id, bug);
                         var why =
                                 new Rejected(
-                                        Rejection.UNKNOWN_SERVER_ERROR,
+                                        ErrorCode.UNKNOWN_SERVER_ERROR,
                                         "internal error in the gateway; see its log");
                         end(new Ended(Result.UNKNOWN, null, Trouble.ofAll(why)));
                     }

@@ -3,30 +3,32 @@ package io.taffrail.gateway.transaction;
 import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Why a transaction was not committed.
- *
- * @param partition that could not be written to, or null
- * @param committer whose offsets could not be committed, or null
+ * @param partition the partition that could not be written to, or null
+ * @param committer the committer whose offsets could not be committed, or null
  */
 record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Committer committer) {
 
-    /** What a refusal means for the transaction that it was said to. */
+    /** What a rejection means for the transaction. */
     enum Kind {
-        /** The same request may succeed a moment later. */
+        /** The same request may succeed when retried. */
         RETRIABLE,
-        /** The transaction is lost, or its producer. Its writes may be run again. */
+        /**
+         * The transaction or its producer is no longer valid. Its writes may be retried in another
+         * transaction.
+         */
         OF_TRANSACTION,
-        /** What was to be written will never be taken. */
+        /** The write will never be accepted. */
         FINAL
     }
 
-    /** The coordinator, or the transaction as a whole. */
+    /** A failure of the coordinator, or of the transaction as a whole. */
     static Trouble ofAll(Rejected why) {
         return new Trouble(why, null, null);
     }
@@ -36,14 +38,14 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Commi
                 "partition "
                         + partition
                         + " has no leader or too few in-sync replicas: start its brokers";
-        return new Trouble(new Rejected(Rejection.LEADER_NOT_AVAILABLE, detail), partition, null);
+        return new Trouble(new Rejected(ErrorCode.LEADER_NOT_AVAILABLE, detail), partition, null);
     }
 
     Kind kind() {
         return kind(why.reason());
     }
 
-    static Kind kind(Rejection reason) {
+    static Kind kind(ErrorCode reason) {
         return switch (reason) {
             case PRODUCER_FENCED,
                     INVALID_PRODUCER_EPOCH,
@@ -68,7 +70,7 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Commi
                 || !recordsOf(write).isEmpty();
     }
 
-    /** The refusal for one write, which says what of it was refused. */
+    /** The rejection for one write, which identifies its rejected records. */
     Rejected of(AtomicWrite write) {
         List<String> records = recordsOf(write);
         if (records.isEmpty() || write.records().size() == 1) {
@@ -88,7 +90,7 @@ record Trouble(Rejected why, @Nullable TopicPartition partition, @Nullable Commi
                 why.waitMs());
     }
 
-    /** The numbers of the first records that are for the partition. */
+    /** The indexes of the write's first records for the partition. */
     private List<String> recordsOf(AtomicWrite write) {
         int namedMax = 10;
         List<String> records = new ArrayList<>();

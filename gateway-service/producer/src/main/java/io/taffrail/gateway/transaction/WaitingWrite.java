@@ -1,17 +1,17 @@
 package io.taffrail.gateway.transaction;
 
-/** A write in line for a transaction. Belongs to the loop. */
+/** A write that is queued for a transaction. Confined to the event loop. */
 public abstract class WaitingWrite {
 
     private final AtomicWrite write;
     private final long weightBytes;
     private final long untilNs;
 
-    /** How many transactions with it were lost. */
+    /** The number of failed transactions that included this write. */
     int losses;
 
     /**
-     * @param untilNs by the stopwatch: when it is given up
+     * @param untilNs the deadline, in monotonic time
      */
     protected WaitingWrite(AtomicWrite write, long untilNs) {
         this.write = write;

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The writes that wait for a transaction, and which of them may share the next one. A write that
- * may have been the reason for a refusal is run alone, so that the others do not fail with it.
+ * The queue of writes that wait for a transaction. Decides which of them may share the next one. A
+ * write that may have caused a rejection is retried alone, so that the others do not fail with it.
  * Pure.
  */
 final class WritesInLine<W extends WaitingWrite> {
@@ -30,7 +30,10 @@ final class WritesInLine<W extends WaitingWrite> {
         return together.isEmpty() && alone.isEmpty();
     }
 
-    /** How many may share a transaction; any number when the next one is run alone. */
+    /**
+     * The number of writes that may share a transaction, or the maximum integer if the next write
+     * runs alone.
+     */
     int size() {
         return alone.isEmpty() ? together.size() : Integer.MAX_VALUE;
     }
@@ -39,7 +42,7 @@ final class WritesInLine<W extends WaitingWrite> {
         return bytes;
     }
 
-    /** Takes those out that share the next transaction: one at least. */
+    /** Removes and returns the writes for the next transaction: at least one. */
     List<W> next() {
         List<W> group = new ArrayList<>();
         if (!alone.isEmpty()) {
@@ -60,18 +63,17 @@ final class WritesInLine<W extends WaitingWrite> {
     }
 
     /**
-     * Sorts those out whose transaction has met trouble, and puts back what may be run again.
-     *
-     * @return those that are refused
+     * Handles the writes of a failed transaction, and requeues those that may be retried.
+     * @return the rejected writes
      */
     List<W> settle(List<W> group, Trouble trouble) {
         List<W> concerned =
                 group.stream().filter(write -> trouble.concerns(write.write())).toList();
-        // None is concerned by what goes wrong beside the writes.
+        // A failure that is unrelated to the writes is attributed to none of them.
         boolean isLoss = trouble.kind() == Kind.OF_TRANSACTION || concerned.isEmpty();
         boolean isCertain = trouble.kind() == Kind.RETRIABLE || concerned.size() == 1;
         List<W> refused = new ArrayList<>();
-        // From the last to the first, so that they stand before the others in their order.
+        // Iterate in reverse, so that the writes keep their order at the front of the queue.
         for (W write : group.reversed()) {
             boolean isConcerned = !isLoss && concerned.contains(write);
             boolean isLostTooOften = isLoss && ++write.losses > LOSSES_MAX;
@@ -85,7 +87,7 @@ final class WritesInLine<W extends WaitingWrite> {
         return refused.reversed();
     }
 
-    /** Puts writes back to the front, in their order. */
+    /** Requeues writes at the front, in order. */
     void putBack(List<W> group) {
         for (W write : group.reversed()) {
             together.addFirst(write);
@@ -93,11 +95,11 @@ final class WritesInLine<W extends WaitingWrite> {
         }
     }
 
-    /** Takes all out whose time is over. */
+    /** Removes and returns the writes whose deadline has passed. */
     List<W> expired(TransactionPorts ports) {
         List<W> expired = new ArrayList<>();
         for (Deque<W> line : List.of(alone, together)) {
-            // In the order of their coming, but for a few that were put back.
+            // The queues are in arrival order, except for a few requeued writes.
             while (!line.isEmpty() && ports.isOver(line.element().untilNs())) {
                 W write = line.remove();
                 bytes -= write.weightBytes();

@@ -1,6 +1,6 @@
 /**
- * Writes of HTTP and WebSocket clients that happen as a whole or not at all. Writes of many
- * requests share a transaction. All of it lives on one loop; clients ask from any thread.
+ * Atomic writes of HTTP and WebSocket clients. The writes of many requests share a transaction. All
+ * state is confined to one event loop, and writes may be submitted from any thread.
  */
 @NullMarked
 package io.taffrail.gateway.transaction;

@@ -15,7 +15,7 @@ import io.taffrail.gateway.transaction.FaultyTransactions;
 import io.taffrail.gateway.transaction.TransactionLimits;
 import io.taffrail.gateway.transaction.TransactionPorts;
 import io.taffrail.gateway.transaction.VirtualTime;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
@@ -126,7 +126,7 @@ final class Gateways implements AutoCloseable {
         return (gateway, write, _) -> {
             var answer = new CompletableFuture<Answer<KeyedOutcome>>();
             Answer<KeyedOutcome> lost =
-                    Answer.refused(Rejection.NETWORK_EXCEPTION, "lost by the test");
+                    Answer.refused(ErrorCode.NETWORK_EXCEPTION, "lost by the test");
             wires.schedule(
                     random.nextInt(3),
                     () -> {

@@ -13,7 +13,7 @@ import io.taffrail.gateway.link.MemoryTransactions.Committed;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.IdempotencyTopic;
 import io.taffrail.protocol.wire.KeyedWrite;
 import java.lang.foreign.MemorySegment;
@@ -115,7 +115,7 @@ class IdempotentWritesTest {
 
         Rejected why = refusal(write(one, "a", "another body"));
 
-        assertThat(why.reason()).isEqualTo(Rejection.INVALID_RECORD);
+        assertThat(why.reason()).isEqualTo(ErrorCode.INVALID_RECORD);
         assertThat(gateways.transactions.committed(ORDERS)).hasSize(1);
     }
 
@@ -140,7 +140,7 @@ class IdempotentWritesTest {
 
         Rejected why = refusal(write(one, "a", "x"));
 
-        assertThat(why.reason()).isEqualTo(Rejection.DUPLICATE_RESOURCE);
+        assertThat(why.reason()).isEqualTo(ErrorCode.DUPLICATE_RESOURCE);
         assertThat(first.isDone()).isFalse();
         assertThat(written(gateways.outcome(first)).isRepeated()).isFalse();
     }
@@ -213,7 +213,7 @@ class IdempotentWritesTest {
 
         Rejected why = refusal(answers.getLast());
 
-        assertThat(why.reason()).isEqualTo(Rejection.THROTTLING_QUOTA_EXCEEDED);
+        assertThat(why.reason()).isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
         assertThat(why.message()).contains("increase the gateway's heap");
         assertThat(written(write(one, "k0", "x")).isRepeated()).isTrue();
     }
@@ -242,7 +242,7 @@ class IdempotentWritesTest {
         assertThat(waiting)
                 .isCompletedWithValueMatching(response ->
                         response.fold(
-                                _ -> false, why -> why.reason() == Rejection.NOT_COORDINATOR));
+                                _ -> false, why -> why.reason() == ErrorCode.NOT_COORDINATOR));
     }
 
     @Test
@@ -321,7 +321,7 @@ class IdempotentWritesTest {
         written(write(one, "a", "x"));
 
         assertThat(refusal(gateways.outcome(refused)).reason())
-                .isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+                .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(gateways.cluster.endOffset(new TopicPartition(IdempotencyTopic.NAME, 0)))
                 .isNotNegative();
     }
@@ -334,7 +334,7 @@ class IdempotentWritesTest {
                 () -> {
                     attempts.incrementAndGet();
                     return CompletableFuture.completedFuture(
-                            Answer.refused(Rejection.KAFKA_STORAGE_ERROR, "the disk is full"));
+                            Answer.refused(ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full"));
                 });
         Gateways.Gateway one = gateways.start(FIRST);
 
@@ -362,7 +362,7 @@ class IdempotentWritesTest {
             written(write(one, "k" + i, "x"));
         }
         assertThat(refusal(gateways.outcome(stuck)).reason())
-                .isEqualTo(Rejection.LEADER_NOT_AVAILABLE);
+                .isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE);
     }
 
     private CompletableFuture<Answer<Written>> writeToBad(Gateways.Gateway gateway) {
@@ -392,7 +392,7 @@ class IdempotentWritesTest {
         }
 
         assertThat(refusal(write(gateways.start(FIRST), "a", "x")).reason())
-                .isEqualTo(Rejection.CONCURRENT_TRANSACTIONS);
+                .isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.runtime.Clock;
@@ -52,11 +52,11 @@ class ConditionalProducerTest {
                     cluster.deleteTopic(PRICES.topic()).join();
                     cluster.addTopic(PRICES.topic(), 1);
                     return CompletableFuture.completedFuture(
-                            Answer.refused(Rejection.NOT_LEADER_OR_FOLLOWER, "deleted"));
+                            Answer.refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, "deleted"));
                 });
 
-        assertThat(response.<Rejection>fold(_ -> null, Rejected::reason))
-                .isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(response.<ErrorCode>fold(_ -> null, Rejected::reason))
+                .isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(cluster.endOffset(PRICES)).isZero();
     }
 

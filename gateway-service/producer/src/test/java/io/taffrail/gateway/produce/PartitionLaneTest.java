@@ -9,7 +9,7 @@ import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.VirtualTime;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.records.BatchHeader;
 import io.taffrail.protocol.records.RecordHeader;
 import java.nio.ByteBuffer;
@@ -28,7 +28,7 @@ class PartitionLaneTest {
     private final VirtualTime time = new VirtualTime();
     private final ByteBudget budget = new ByteBudget(1 << 20);
     private final List<String> sent = new ArrayList<>();
-    private final List<Rejection> rejections = new ArrayList<>();
+    private final List<ErrorCode> rejections = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final Map<Integer, String> outcomes = new TreeMap<>();
     private long producers;
@@ -79,7 +79,7 @@ class PartitionLaneTest {
             values.add(StandardCharsets.UTF_8.decode(record.value()).toString());
         }
         if (values.stream().anyMatch(value -> value.startsWith("bad"))) {
-            return Answer.refused(Rejection.INVALID_RECORD, "by the test");
+            return Answer.refused(ErrorCode.INVALID_RECORD, "by the test");
         }
         log.addAll(values);
         return Answer.of(new Produced(log.size() - values.size(), -1));
@@ -108,7 +108,7 @@ class PartitionLaneTest {
 
     @Test
     void aBatchIsSentAgainUnchangedAfterTheLeadersDiskHasFailed() {
-        rejections.add(Rejection.KAFKA_STORAGE_ERROR);
+        rejections.add(ErrorCode.KAFKA_STORAGE_ERROR);
 
         send("a");
         send("b");
@@ -122,7 +122,7 @@ class PartitionLaneTest {
      */
     @Test
     void aSequenceIsNotReusedWhileItsOutcomeIsUnknown() {
-        rejections.addAll(Collections.nCopies(100, Rejection.KAFKA_STORAGE_ERROR));
+        rejections.addAll(Collections.nCopies(100, ErrorCode.KAFKA_STORAGE_ERROR));
 
         send("a");
         rejections.clear();
@@ -153,7 +153,7 @@ class PartitionLaneTest {
 
     @Test
     void aBatchThatMayBeInTheLogIsNeitherDividedNorReportedAsInvalid() {
-        rejections.addAll(List.of(Rejection.NETWORK_EXCEPTION, Rejection.MESSAGE_TOO_LARGE));
+        rejections.addAll(List.of(ErrorCode.NETWORK_EXCEPTION, ErrorCode.MESSAGE_TOO_LARGE));
 
         send("a", "b");
 
@@ -163,7 +163,7 @@ class PartitionLaneTest {
 
     @Test
     void aForgottenProducerIsReplacedWhenNothingWasAppended() {
-        rejections.addAll(List.of(Rejection.LEADER_NOT_AVAILABLE, Rejection.UNKNOWN_PRODUCER_ID));
+        rejections.addAll(List.of(ErrorCode.LEADER_NOT_AVAILABLE, ErrorCode.UNKNOWN_PRODUCER_ID));
 
         send("a");
 

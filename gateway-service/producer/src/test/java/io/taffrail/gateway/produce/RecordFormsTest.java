@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.MemorySchemas;
 import io.taffrail.gateway.schema.SchemaNeed;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,7 +33,7 @@ class RecordFormsTest {
     private Answer<NewRecord> encode(String value) {
         return forms.of(topic(false)) instanceof Answer.Given<RecordForm>(RecordForm form)
                 ? form.encode(record(value))
-                : Answer.refused(Rejection.UNKNOWN_SERVER_ERROR, "the form is not known");
+                : Answer.refused(ErrorCode.UNKNOWN_SERVER_ERROR, "the form is not known");
     }
 
     @Test
@@ -71,7 +71,7 @@ class RecordFormsTest {
                         Answer.Refused.class,
                         refused ->
                                 assertThat(refused.rejected().reason())
-                                        .isEqualTo(Rejection.COORDINATOR_LOAD_IN_PROGRESS));
+                                        .isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
         assertThat(forms.of(topic(true))).isInstanceOf(Answer.Given.class);
     }
 

@@ -6,7 +6,7 @@ import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.PartitionWriter.Produced;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Loop;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -24,12 +24,12 @@ import java.util.random.RandomGenerator;
  */
 public final class FaultyTransactions implements Transactions {
 
-    private static final List<Rejection> PASSING =
+    private static final List<ErrorCode> PASSING =
             List.of(
-                    Rejection.NOT_COORDINATOR,
-                    Rejection.COORDINATOR_LOAD_IN_PROGRESS,
-                    Rejection.CONCURRENT_TRANSACTIONS,
-                    Rejection.NOT_LEADER_OR_FOLLOWER);
+                    ErrorCode.NOT_COORDINATOR,
+                    ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+                    ErrorCode.CONCURRENT_TRANSACTIONS,
+                    ErrorCode.NOT_LEADER_OR_FOLLOWER);
 
     private final Transactions cluster;
     private final Loop network;
@@ -80,7 +80,7 @@ public final class FaultyTransactions implements Transactions {
                 random.nextInt(4),
                 () -> {
                     if (isRefused) {
-                        Rejection why = PASSING.get(random.nextInt(PASSING.size()));
+                        ErrorCode why = PASSING.get(random.nextInt(PASSING.size()));
                         answer.complete(Answer.refused(why, "refused by the test"));
                         return;
                     }
@@ -91,7 +91,7 @@ public final class FaultyTransactions implements Transactions {
                                     answer.complete(
                                             given == null || isAnswerLost
                                                     ? Answer.refused(
-                                                            Rejection.NETWORK_EXCEPTION,
+                                                            ErrorCode.NETWORK_EXCEPTION,
                                                             "lost by the test")
                                                     : given));
                 });
@@ -105,7 +105,7 @@ public final class FaultyTransactions implements Transactions {
                 blocked.contains(transactionalId)
                         ? CompletableFuture.completedFuture(
                                 Answer.refused(
-                                        Rejection.CONCURRENT_TRANSACTIONS, "blocked by the test"))
+                                        ErrorCode.CONCURRENT_TRANSACTIONS, "blocked by the test"))
                         : cluster.begin(transactionalId, timeoutMs));
     }
 

@@ -11,7 +11,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.Transactions;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -172,7 +172,7 @@ class TransactionPoolTest {
         places(outcome(better));
         Rejected why = refusal(outcome(bad));
 
-        assertThat(why.reason()).isEqualTo(Rejection.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(why.reason()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(why.message()).contains("record 1", "nowhere-0");
         assertThat(transactions.committed(ORDERS))
                 .extracting(Committed::key)
@@ -181,7 +181,7 @@ class TransactionPoolTest {
 
     @Test
     void ofSeveralThatMayBeTheReasonEachIsTriedAlone() {
-        cluster.refuseNext(Rejection.INVALID_RECORD, Rejection.INVALID_RECORD);
+        cluster.refuseNext(ErrorCode.INVALID_RECORD, ErrorCode.INVALID_RECORD);
         TransactionPool pool = pool(transactions);
         List<CompletableFuture<Answer<Places>>> answers = new ArrayList<>();
         for (String key : List.of("a", "b", "c")) {
@@ -276,7 +276,7 @@ class TransactionPoolTest {
                     assertThat(stock).singleElement().returns(places.offset(1), Committed::offset);
                 }
                 case Answer.Refused<Places>(Rejected why) -> {
-                    boolean isUnknown = why.reason() == Rejection.REQUEST_TIMED_OUT;
+                    boolean isUnknown = why.reason() == ErrorCode.REQUEST_TIMED_OUT;
                     assertThat(orders.size())
                             .as("seed %d, %s: %s", seed, key, why)
                             .isLessThanOrEqualTo(isUnknown ? 1 : 0);

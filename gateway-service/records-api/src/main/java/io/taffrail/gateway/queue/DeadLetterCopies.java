@@ -10,14 +10,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides whether dead letters contain their records if a request sets only their topic. Unlike in
- * Kafka they do, except in a shared topic, whose readers may have no access to the source.
+ * Decides whether dead letters contain a copy of the record when a request sets only the
+ * dead-letter topic. Unlike in Kafka, they do, except in a shared topic, whose readers may have no
+ * access to the source.
  */
 public final class DeadLetterCopies {
 
     private DeadLetterCopies() {}
 
-    /** The changes of a group's settings, and the change of the copy setting that they imply. */
+    /**
+     * Returns the changes to a group's settings, plus the change to the copy setting that they
+     * imply.
+     */
     public static List<ConfigChange> addTo(
             List<ConfigChange> changes, MetadataImage image, String group) {
         if (areSpecified(changes)) {

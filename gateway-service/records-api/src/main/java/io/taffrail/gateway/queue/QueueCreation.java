@@ -11,7 +11,7 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
@@ -62,7 +62,7 @@ public record QueueCreation(QueueServices services, Caller caller) {
                 : DeadLetterCopies.addTo(changes, services.metadata().image(), group);
     }
 
-    /** The state comes last, so a failure leaves no queue without its settings. */
+    /** The queue state is created last, so that a failure leaves no queue without its settings. */
     public Answer<Done> create(
             WorkQueue queue, String topic, String group, List<ConfigChange> requested) {
         return queue.register()
@@ -91,13 +91,15 @@ public record QueueCreation(QueueServices services, Caller caller) {
                         || services.metadata().await(isApplied, METADATA_WAIT_MS).join()
                 ? stored
                 : Answer.refused(
-                        Rejection.REQUEST_TIMED_OUT,
+                        ErrorCode.REQUEST_TIMED_OUT,
                         "this gateway does not have the settings of group "
                                 + group
                                 + " yet: retry");
     }
 
-    /** The queue works without the topic: its dead letters wait, and it reports that. */
+    /**
+     * The queue works without the topic: it holds back its dead letters and reports the problem.
+     */
     private void provideSharedTopic(String group) {
         String name = sharedTopic();
         if (name.equals(
@@ -122,7 +124,7 @@ public record QueueCreation(QueueServices services, Caller caller) {
                         Map.of(ShareConfigs.DEAD_LETTER_ENABLE, "true"));
         Answer<Done> created = admin().createTopic(topic, false).join();
         return created instanceof Answer.Refused<?>(Rejected why)
-                        && why.reason() == Rejection.TOPIC_ALREADY_EXISTS
+                        && why.reason() == ErrorCode.TOPIC_ALREADY_EXISTS
                 ? Answer.of(Done.DONE)
                 : created;
     }

@@ -11,9 +11,8 @@ import io.taffrail.kernel.runtime.Clock;
 
 /**
  * The services that the queue APIs use.
- *
  * @param directory an error if this gateway cannot serve queues
- * @param streams ends waiting workers when the gateway shuts down
+ * @param streams stops waiting workers when the gateway shuts down
  */
 public record QueueServices(
         Answer<WorkQueue.Directory> directory,
@@ -24,7 +23,7 @@ public record QueueServices(
         OpenStreams streams,
         Clock clock) {
 
-    /** A monotonic time. */
+    /** The monotonic time. */
     public long stopwatchMs() {
         return clock.nanoTime() / 1_000_000;
     }

@@ -16,7 +16,7 @@ import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -52,17 +52,18 @@ public final class QueueWorker {
     private static final long WAIT_STEP_MS = 5_000;
 
     /**
-     * @param limit of the records in one response, or of a subscription's unsettled records
-     * @param encoding of records, as array elements
+     * @param limit the maximum number of records in one response, or of unsettled records in a
+     * subscription
+     * @param encoding the encoding of records, as array elements
      */
     public record Options(int limit, long lockMs, Encoding encoding) {}
 
-    /** Takes encoded records. It must not wait for the client. */
+    /** Receives encoded records. It must not wait for the client. */
     @FunctionalInterface
     public interface Destination {
         /**
          * @param records JSON objects, separated by commas
-         * @return false to put the records back
+         * @return false to return the records to the queue
          */
         boolean offer(JsonBytes records, List<Job> jobs, long lockMs) throws IOException;
     }
@@ -75,18 +76,21 @@ public final class QueueWorker {
     private final Semaphore signals = new Semaphore(0);
     private final QueueSession session;
 
-    /** Records are unlocked even if the caller has lost its permissions. */
+    /**
+     * Skips authorization, so that records are unlocked even if the caller has lost its
+     * permissions.
+     */
     private final WorkQueue unchecked;
 
     private final @Nullable TopicImage openedTopic;
 
     private volatile boolean isStopped;
 
-    /** Once it has found its queue, a worker must not undo a deletion. */
+    /** Once a worker has found its queue, it must not recreate the queue after a deletion. */
     private volatile boolean hasFoundQueue;
 
     /**
-     * @param limit of its unsettled records, or {@link WorkerSession#UNLIMITED}
+     * @param limit the maximum number of unsettled records, or {@link WorkerSession#UNLIMITED}
      */
     public static Answer<QueueWorker> open(
             QueueServices services, CallerAccess caller, String topic, String group, int limit) {
@@ -112,7 +116,7 @@ public final class QueueWorker {
         this.session = unchecked.open(limit, this::createQueue);
     }
 
-    /** The queue, if the caller may read the group and the topic now. */
+    /** The queue, if the caller is currently authorized to read the group and the topic. */
     public Answer<WorkQueue> queue() {
         return directory(services, permission, topic)
                 .map(found -> found.of(topic, group, caller.now()));
@@ -130,7 +134,7 @@ public final class QueueWorker {
         return session;
     }
 
-    /** Creates the queue, or the partitions that it lacks. */
+    /** Creates the queue, or its missing partitions. */
     private Answer<Done> createQueue() {
         Answer<Boolean> exists = unchecked.exists().join();
         if (!exists.equals(Answer.of(false))) {
@@ -139,13 +143,13 @@ public final class QueueWorker {
         if (hasFoundQueue && isTopicDeleted()) {
             // Clients follow a recreated topic, but stop when only their queue is deleted.
             return Answer.refused(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic %s was deleted: a new request reads the topic that now has its name"
                             .formatted(topic));
         }
         if (hasFoundQueue) {
             return Answer.refused(
-                    Rejection.GROUP_ID_NOT_FOUND,
+                    ErrorCode.GROUP_ID_NOT_FOUND,
                     "queue %s on topic %s was deleted: a new request recreates it at the earliest record"
                             .formatted(group, topic));
         }
@@ -263,7 +267,7 @@ public final class QueueWorker {
         return records;
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     public CompletableFuture<Answer<List<QueueResult>>> settle(Settlement asked) {
         return queue().thenRequest(_ ->
                 settle(asked.receipts(), asked.kind().action, asked.millis(), asked.reason()));
@@ -298,13 +302,14 @@ public final class QueueWorker {
                 List::isEmpty,
                 why ->
                         Read.isRetriable(why)
-                                && why.reason() != Rejection.THROTTLING_QUOTA_EXCEEDED);
+                                && why.reason() != ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     }
 
-    /** Waits, at most that long, until it is worth repeating the call that had this result. */
+    /** Waits, up to the given time, until the call that had this result is worth retrying. */
     public void awaitRetry(Answer<List<String>> result, long waitMs, BooleanSupplier isDisconnected)
             throws InterruptedException {
-        // A watch would keep reporting the last attempt that this worker cannot have.
+        // A watch would keep reporting a record on its last attempt, which this worker cannot
+        // acquire.
         if (session.holding().isPassedOver()
                 || !(result.flatMap(_ -> queue())
                         instanceof Answer.Given<WorkQueue>(WorkQueue queue))) {
@@ -326,7 +331,7 @@ public final class QueueWorker {
         }
     }
 
-    /** Waits for that long, and returns true if {@link #wake} has ended the wait. */
+    /** Waits for the given time, and returns true if {@link #wake} ended the wait. */
     public boolean pause(long waitMs) throws InterruptedException {
         boolean isSignalled = isStopped || signals.tryAcquire(waitMs, TimeUnit.MILLISECONDS);
         if (isSignalled) {
@@ -335,12 +340,12 @@ public final class QueueWorker {
         return isSignalled;
     }
 
-    /** Ends the current or the next wait. Any thread. */
+    /** Ends the current or the next wait. Thread-safe. */
     public void wake() {
         signals.release();
     }
 
-    /** Ends all waits. Any thread. */
+    /** Ends all waits. Thread-safe. */
     public void stop() {
         isStopped = true;
         wake();

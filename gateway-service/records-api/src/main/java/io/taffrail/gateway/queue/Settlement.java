@@ -15,17 +15,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a worker does with some of its records.
- *
+ * A worker's request to acknowledge, release, reject or renew records.
  * @param millis the delay of a nack, the lock duration of a renewal, or {@link
- *     QueueCommand#BY_SETTING}
+ * QueueCommand#BY_SETTING}
  */
 public record Settlement(Kind kind, List<String> receipts, long millis, @Nullable String reason) {
 
     /** Valid receipts are shorter. */
     private static final int SHOWN_LENGTH_MAX = 100;
 
-    /** Its name in lower case is the last path segment, and the type of the frame. */
+    /** The lowercase name is the last path segment and the WebSocket frame type. */
     public enum Kind {
         ACK(Action.ACCEPT, "acked", "receipts"),
         NACK(Action.RELEASE, "nacked", "delay_ms"),
@@ -59,7 +58,7 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
     }
 
     /**
-     * @param otherFields that the object may have
+     * @param otherFields additional fields that the object may have
      * @throws IllegalArgumentException if a field is unknown, missing or invalid
      */
     public static Settlement parse(Kind kind, JsonFields fields, Set<String> otherFields) {
@@ -81,7 +80,7 @@ public record Settlement(Kind kind, List<String> receipts, long millis, @Nullabl
                 fields.has("reason") ? fields.text("reason", "") : null);
     }
 
-    /** The receipts in that field; none if it is absent. */
+    /** The receipts in the named field; empty if it is absent. */
     public static List<String> receipts(String name, @Nullable List<String> receipts) {
         if (receipts != null && receipts.size() > QueueWorker.LIMIT_MAX) {
             throw new IllegalArgumentException(

@@ -1,5 +1,5 @@
 /**
- * What HTTP and WebSocket workers of a queue have in common: permissions, quotas, memory and JSON.
+ * Code shared by the HTTP and WebSocket workers of a queue: permissions, quotas, memory and JSON.
  * Each worker receives on the virtual thread of its request or subscription.
  */
 @NullMarked

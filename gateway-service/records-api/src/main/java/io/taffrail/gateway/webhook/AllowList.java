@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The URLs and addresses to which the operator lets webhooks be sent. Pure. */
+/** The URLs and addresses that the operator allows as webhook targets. Pure. */
 public final class AllowList {
 
     public static final String SETTING = "taffrail.gateway.webhook-targets";
@@ -108,9 +108,8 @@ public final class AllowList {
     }
 
     /**
-     * Messages do not repeat the URL, which can contain a credential.
-     *
-     * @throws IllegalArgumentException if no request can be sent to it, whatever the list allows
+     * Error messages omit the URL, which can contain a credential.
+     * @throws IllegalArgumentException if no request can be sent to it, regardless of the list
      */
     public static URI parse(String url) {
         if (url.length() > URL_LENGTH_MAX) {
@@ -158,7 +157,7 @@ public final class AllowList {
                 url.getPort() < 0 ? port(url.getScheme(), null) : url.getPort());
     }
 
-    /** Why the URL is not allowed, judged without its addresses, or null. */
+    /** Returns why the URL is not allowed, or null. Does not resolve its host. */
     public @Nullable String objection(URI url) {
         Origin origin = origin(url);
         return origins.stream().anyMatch(each -> each.matches(origin))
@@ -167,7 +166,10 @@ public final class AllowList {
                         .formatted(url.getScheme(), url.getRawAuthority(), SETTING);
     }
 
-    /** Why the URL or one of its addresses is not allowed, or null. Its host may not exist yet. */
+    /**
+     * Returns why the URL or one of its addresses is not allowed, or null. A host that does not
+     * resolve yet is accepted.
+     */
     public @Nullable String objection(URI url, Resolver resolver) {
         String objection = objection(url);
         if (objection != null) {
@@ -202,7 +204,7 @@ public final class AllowList {
         return addresses;
     }
 
-    /** Whether the entry's host means this address, whatever a name server responds. */
+    /** Whether the entry's host denotes this address, independently of DNS. */
     private static boolean names(String host, InetAddress address) {
         return host.equals("localhost")
                 ? address.isLoopbackAddress()

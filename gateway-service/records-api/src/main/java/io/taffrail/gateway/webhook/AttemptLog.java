@@ -8,7 +8,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A webhook's recent attempts. Successes are kept apart, or they would displace every failure. */
+/**
+ * A webhook's recent attempts. Successes are stored separately, so that they do not displace the
+ * failures.
+ */
 final class AttemptLog {
 
     private static final int KEPT = 50;

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Whether and how a webhook may deliver, by the current metadata and permissions. Thread-safe. */
+/**
+ * Determines from the current metadata and permissions whether and how a webhook may deliver.
+ * Thread-safe.
+ */
 final class Conditions {
 
     private record Derived(

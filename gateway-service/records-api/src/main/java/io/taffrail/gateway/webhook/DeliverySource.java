@@ -21,7 +21,7 @@ import io.taffrail.gateway.queue.QueueWorker;
 import io.taffrail.gateway.stream.Encoding;
 import io.taffrail.gateway.stream.FetchedChunk;
 import io.taffrail.gateway.stream.Framing;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.wire.WorkerSession;
@@ -32,10 +32,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** Locks a webhook's records, and encodes those for which it has memory. One call at a time. */
+/** Locks a webhook's records, and encodes those for which it has memory. Not for concurrent use. */
 final class DeliverySource {
 
-    /** Also how long an unreachable gateway's records wait for its successor. */
+    /** This is also how long an unreachable gateway's records wait for its successor. */
     static final long LOCK_MS = 30_000;
 
     private static final int FETCH_BYTES = 256 * 1024;
@@ -62,16 +62,16 @@ final class DeliverySource {
         this.settlements = settlements;
     }
 
-    /** False while the record that last had to be returned would still not fit. */
+    /** False while there is still no memory for the record that was last returned to the queue. */
     boolean hasRoom(Priority priority) {
         return lackingBytes == 0 || memory.hasRoom(lackingBytes, priority);
     }
 
     Answer<List<Delivery>> receive(int recordsMax, Priority priority) throws InterruptedException {
-        // Records would be sent undecoded, and never again.
+        // Otherwise records would be sent undecoded, and never be redelivered.
         if (services.schemas().state() == null) {
             return Answer.refused(
-                    Rejection.LEADER_NOT_AVAILABLE,
+                    ErrorCode.LEADER_NOT_AVAILABLE,
                     "this gateway has not read topic %s yet: check that its leader is up"
                             .formatted(StateTopics.SCHEMAS));
         }

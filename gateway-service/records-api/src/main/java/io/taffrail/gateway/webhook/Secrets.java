@@ -31,7 +31,7 @@ public final class Secrets {
     }
 
     /**
-     * @throws IllegalArgumentException without the text in its message
+     * @throws IllegalArgumentException if the secret is invalid; the message does not contain it
      */
     public static Secret parse(String text) {
         int length;
@@ -59,8 +59,7 @@ public final class Secrets {
     }
 
     /**
-     * The secrets after a rotation, in which no old one lasts longer than the overlap.
-     *
+     * The secrets after a rotation. Old secrets expire by the end of the overlap.
      * @throws IllegalArgumentException if too many would be active
      */
     public static List<Secret> rotate(

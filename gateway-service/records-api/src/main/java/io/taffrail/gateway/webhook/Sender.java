@@ -51,7 +51,7 @@ import org.apache.hc.core5.util.TimeValue;
  */
 final class Sender implements AutoCloseable {
 
-    /** For a whole request, including the connection and the response's body. */
+    /** The timeout of a whole request, including connecting and reading the response body. */
     static final int TIMEOUT_MS = 15_000;
 
     private static final int CONNECT_TIMEOUT_S = 5;
@@ -67,7 +67,7 @@ final class Sender implements AutoCloseable {
     private final Clock clock;
     private final CloseableHttpClient client;
 
-    /** Its connections serve one request each, so none is stale. */
+    /** Its connections serve one request each, so they are never stale. */
     private final CloseableHttpClient retryClient;
 
     private final ScheduledThreadPoolExecutor timers =
@@ -115,7 +115,10 @@ final class Sender implements AutoCloseable {
                 .build();
     }
 
-    /** Blocks a virtual thread, which an interrupt ends. The caller has checked the URL. */
+    /**
+     * Blocks a virtual thread, and is cancelled by an interrupt. The caller must have checked the
+     * URL.
+     */
     Attempt send(URI url, List<Webhook.Secret> secrets, Message message) {
         long startMs = clock.nowMs();
         long startNs = clock.nanoTime();
@@ -159,7 +162,7 @@ final class Sender implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            // The status decides, even if the rest of the response is lost.
+            // The status determines the outcome, even if the rest of the response is lost.
             error = status != null ? null : describe(e, post.isCancelled(), body.isSent);
         } finally {
             timeout.cancel(false);
@@ -236,7 +239,7 @@ final class Sender implements AutoCloseable {
         retryClient.close(CloseMode.IMMEDIATE);
     }
 
-    /** Remembers whether the endpoint may have seen the record. */
+    /** Tracks whether the endpoint may have seen the record. */
     private static final class Body extends HttpEntityWrapper {
         private static final ContentType JSON = ContentType.create("application/json");
 

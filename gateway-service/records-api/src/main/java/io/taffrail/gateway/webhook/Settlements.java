@@ -44,7 +44,7 @@ final class Settlements {
         return waitingCount;
     }
 
-    /** Completes when all that was added has been sent and responded to. */
+    /** Completes when all added settlements have been sent and have received a response. */
     synchronized CompletableFuture<Void> idle() {
         return idle;
     }

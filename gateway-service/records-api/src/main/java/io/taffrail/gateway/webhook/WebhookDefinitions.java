@@ -16,7 +16,7 @@ import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.ArrayList;
@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores and deletes webhooks together with their queues, for callers that are already authorized.
- * Calls block. The queue comes first and goes last, so a failure leaves no webhook without it.
+ * Calls block. The queue is created first and deleted last, so a failure leaves no webhook without
+ * its queue.
  */
 public final class WebhookDefinitions {
 
@@ -105,7 +106,7 @@ public final class WebhookDefinitions {
         return configure(id, List.of(unset), caller, false).map(_ -> await(isUnset));
     }
 
-    /** The settings determine where a new queue starts. */
+    /** The settings must be applied first, because they determine where a new queue starts. */
     private static boolean areSet(List<ConfigChange> changes, Map<String, String> stored) {
         return changes.stream()
                 .allMatch(each -> each.value() == null || stored.containsKey(each.name()));
@@ -155,7 +156,7 @@ public final class WebhookDefinitions {
         return Done.DONE;
     }
 
-    /** To be called on the webhook's gateway, whose worker would otherwise recreate the queue. */
+    /** Must be called on the webhook's gateway, whose worker would otherwise recreate the queue. */
     public Answer<Done> delete(Webhook webhook, Caller caller) {
         Webhook.Id id = webhook.id();
         return store(id, null, webhook, caller)
@@ -186,7 +187,7 @@ public final class WebhookDefinitions {
                         .map(name -> new ConfigChange(name, null))
                         .toList();
         Answer<Done> deleted = queue(id, caller).flatMap(queue -> queue.delete().join());
-        return ignoring(deleted, Rejection.UNKNOWN_TOPIC_OR_PARTITION, Rejection.GROUP_ID_NOT_FOUND)
+        return ignoring(deleted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.GROUP_ID_NOT_FOUND)
                 .flatMap(_ -> {
                     // If this fails, only the name of an empty group remains.
                     var _ =
@@ -196,12 +197,12 @@ public final class WebhookDefinitions {
                                     .join();
                     return configure(id, unset, caller, false);
                 })
-                // The next PUT must not take these settings for those of an existing group.
+                // The next PUT must not mistake these settings for those of an existing group.
                 .map(_ ->
                         await(image -> image.configs(ConfigResource.group(id.group())).isEmpty()));
     }
 
-    private static Answer<Done> ignoring(Answer<Done> result, Rejection... reasons) {
+    private static Answer<Done> ignoring(Answer<Done> result, ErrorCode... reasons) {
         return result instanceof Answer.Refused<Done>(Rejected why)
                         && List.of(reasons).contains(why.reason())
                 ? Answer.of(Done.DONE)

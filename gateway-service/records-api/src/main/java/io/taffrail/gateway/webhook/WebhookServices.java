@@ -9,9 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What a gateway's webhooks share.
- *
- * @param onAttempt is called after each request, on any thread
+ * The services that a gateway's webhooks share.
+ * @param onAttempt called after each request, on any thread
  */
 public record WebhookServices(
         int nodeId,

@@ -4,9 +4,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a webhook's gateway knows about its deliveries.
- *
- * @param problem why records are not being delivered, or the latest request's failure
+ * The delivery status of a webhook, as known to its gateway.
+ * @param problem why records are not being delivered, or the failure of the latest request
  */
 public record WebhookStatus(State state, @Nullable String problem) {
 

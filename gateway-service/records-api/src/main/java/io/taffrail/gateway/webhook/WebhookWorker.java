@@ -19,7 +19,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import java.util.HashSet;
 import java.util.List;
@@ -109,14 +109,16 @@ final class WebhookWorker {
         return retire();
     }
 
-    /** Starts no more requests. Completes when the worker has released its records. Any thread. */
+    /**
+     * Stops sending new requests. Completes when the worker has released its records. Thread-safe.
+     */
     CompletableFuture<Void> retire() {
         isStopped = true;
         mailbox.add(() -> {});
         return ended;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     WebhookStatus status() {
         WebhookStatus obstacle = conditions.obstacle();
         if (obstacle != null && obstacle.state() == State.BLOCKED) {
@@ -196,7 +198,7 @@ final class WebhookWorker {
         } catch (InterruptedException | RuntimeException e) {
             LOG.error("{} could not read its records", webhook, e);
             return Answer.refused(
-                    Rejection.UNKNOWN_SERVER_ERROR, "internal error in the gateway; see its log");
+                    ErrorCode.UNKNOWN_SERVER_ERROR, "internal error in the gateway; see its log");
         }
     }
 
@@ -237,7 +239,7 @@ final class WebhookWorker {
                         .whenComplete((_, _) -> mailbox.add(() -> isPausing = false));
     }
 
-    /** Lets requests finish, and returns all other records without an attempt. */
+    /** Lets requests finish, and returns all other records without counting an attempt. */
     private void windDown() throws InterruptedException {
         records.cancel(false);
         long startMs = services.stopwatchMs();

@@ -6,7 +6,7 @@ import io.taffrail.gateway.delivery.Message;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Webhook;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -32,7 +32,10 @@ public final class WebhookWorkers implements AutoCloseable {
     private static final int TESTS_MAX = 32;
     private static final long STOP_WAIT_MS = 4_000;
 
-    /** What a worker is started for. It follows changes of secrets and settings itself. */
+    /**
+     * A change to any of these restarts the worker. The worker picks up changes to secrets and
+     * settings itself.
+     */
     private record Assignment(String url, long authorizedMs, @Nullable UUID topicId) {}
 
     private record Running(Assignment assignment, WebhookWorker worker, AttemptLog attempts) {}
@@ -124,7 +127,7 @@ public final class WebhookWorkers implements AutoCloseable {
     private Attempt send(
             URI url, List<Webhook.Secret> secrets, Message message, AttemptLog attempts) {
         Attempt attempt = sender().send(url, secrets, message);
-        // A request that was cancelled is no failure of the endpoint.
+        // A cancelled request is not a failure of the endpoint.
         if (!Thread.currentThread().isInterrupted()) {
             attempts.add(attempt);
             services.onAttempt().accept(attempt);
@@ -163,7 +166,7 @@ public final class WebhookWorkers implements AutoCloseable {
         return found != null
                 ? Answer.of(found)
                 : Answer.refused(
-                        Rejection.COORDINATOR_NOT_AVAILABLE,
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
                         id + " is moving to another gateway: retry");
     }
 
@@ -177,21 +180,21 @@ public final class WebhookWorkers implements AutoCloseable {
                 .count();
     }
 
-    /** The newest first. */
+    /** Newest first. */
     public Answer<List<Attempt>> attempts(Webhook.Id id) {
         return find(id).map(found -> found.attempts.newestFirst());
     }
 
-    /** Sends a request that belongs to no record, and waits for its result. */
+    /** Sends a test request that has no record, and waits for its result. */
     public Answer<Attempt> test(Webhook webhook) {
         URI url = URI.create(webhook.url());
         String objection = services.targets().objection(url);
         if (objection != null) {
-            return Answer.refused(Rejection.POLICY_VIOLATION, objection);
+            return Answer.refused(ErrorCode.POLICY_VIOLATION, objection);
         }
         if (!tests.tryAcquire()) {
             return Answer.refused(
-                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "this gateway has reached its limit of %d test requests in flight: retry"
                             .formatted(TESTS_MAX));
         }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.ws;
 
 import java.nio.charset.StandardCharsets;
 
-/** Why a socket was closed, in numbers: RFC 6455's, and 4000 plus an HTTP status for our own. */
+/** WebSocket close codes: those of RFC 6455, and application codes of 4000 plus an HTTP status. */
 public final class CloseCode {
 
     public static final int NORMAL = 1000;
@@ -26,7 +26,7 @@ public final class CloseCode {
 
     private CloseCode() {}
 
-    /** That of an HTTP status. */
+    /** The close code for an HTTP status. */
     public static int ofStatus(int status) {
         return OWN + status;
     }
@@ -38,7 +38,7 @@ public final class CloseCode {
                 || (code >= 3000 && code <= 4999);
     }
 
-    /** What a close frame says: the code and as much of the reason as fits. */
+    /** The payload of a close frame: the code and as much of the reason as fits. */
     static byte[] payload(int code, String reason) {
         if (code == NO_STATUS) {
             return new byte[0];

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.ws;
 
-/** Why the gateway closed a socket; the label of a metric. */
+/** Why the gateway closed a socket. Used as a metric label. */
 public enum CloseReason {
     SHUTDOWN,
     PROTOCOL,

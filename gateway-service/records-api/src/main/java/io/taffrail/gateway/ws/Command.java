@@ -17,14 +17,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A client's command in one frame; {@code id} is the client's name for the operation, or empty. */
+/**
+ * A client command, sent in one frame. {@code id} is the client's identifier for the operation, or
+ * empty.
+ */
 sealed interface Command {
 
     String id();
 
     /**
      * @param group null for a subscription without a group
-     * @param creditRecords {@link io.taffrail.gateway.stream.Credit#UNLIMITED} when not given
+     * @param creditRecords {@link io.taffrail.gateway.stream.Credit#UNLIMITED} if not specified
      */
     record Subscribe(
             String id,
@@ -38,7 +41,7 @@ sealed interface Command {
         }
     }
 
-    /** The last record of each partition that was processed. */
+    /** Acknowledges the last processed record of each partition. */
     record Ack(String id, Map<TopicPartition, Long> lastOffsets) implements Command {}
 
     /** Subscribes to a queue. */
@@ -62,20 +65,19 @@ sealed interface Command {
     record Produce(String id, String topic, Acks acks, List<NewRecord> records)
             implements Command {}
 
-    /** Records of any topics, and offsets of groups, as a whole. */
+    /** Atomically writes records to any topics and commits group offsets. */
     record Transact(String id, AtomicWrite asked) implements Command {}
 
     /**
-     * Watches how far a group is behind.
-     *
+     * Watches a group's lag.
      * @param group null for all groups
      */
     record WatchLag(String id, @Nullable String group) implements Command {}
 
-    /** Who the client is, where it could set no header. */
+    /** Authenticates a client that cannot set HTTP headers. */
     record Authenticate(String id, String token) implements Command {
 
-        /** Without the token, which does not belong into logs. */
+        /** Omits the token, which must not be logged. */
         @Override
         public String toString() {
             return "auth " + id;

@@ -32,16 +32,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a text frame as a command. An unknown member is refused where it could change the meaning
- * of the command.
+ * Parses a text frame as a command. An unknown field is rejected if it could change the meaning of
+ * the command.
  */
 final class CommandParser {
 
     private static final int BATCH_MAX = 10_000;
 
     /**
-     * Beside {@code type} and {@code id}. Commands without further members are missing here, since
-     * an unknown member cannot change them.
+     * The fields of each command, besides {@code type} and {@code id}. Commands without additional
+     * fields are not listed, because an unknown field cannot change their meaning.
      */
     private static final Map<String, Set<String>> KNOWN =
             Map.of(
@@ -75,7 +75,10 @@ final class CommandParser {
 
     private CommandParser() {}
 
-    /** A JSON object that is not a command; {@code id} is the operation's, if it could be read. */
+    /**
+     * A JSON object that is not a valid command. {@code id} is the operation's id, if it could be
+     * read.
+     */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -92,9 +95,8 @@ final class CommandParser {
     }
 
     /**
-     * Reads a range that is one JSON object, as {@link JsonObject#isObject} says.
-     *
-     * @param caller whose command it is
+     * Parses a range that {@link JsonObject#isObject} has accepted.
+     * @param caller the sender of the command
      */
     static Command parse(byte[] bytes, int from, int to, CallerAccess caller, long nowMs)
             throws Malformed {

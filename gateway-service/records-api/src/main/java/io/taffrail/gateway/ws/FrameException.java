@@ -1,6 +1,6 @@
 package io.taffrail.gateway.ws;
 
-/** The client's bytes break the protocol; the socket closes with that code. */
+/** The client has violated the protocol. The socket closes with the given code. */
 final class FrameException extends Exception {
     private static final long serialVersionUID = 1L;
 

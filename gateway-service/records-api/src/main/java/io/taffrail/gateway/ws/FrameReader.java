@@ -4,9 +4,9 @@ import io.taffrail.gateway.json.Utf8;
 import java.util.Arrays;
 
 /**
- * Takes a client's bytes as they come and finds the messages in them (RFC 6455, section 5):
- * unmasks, joins fragments, checks what must be checked. Memory is bounded by the largest message.
- * Owned by the thread that handles the socket's input.
+ * Decodes a client's byte stream into messages (RFC 6455, section 5): unmasks, reassembles
+ * fragments and validates frames. Memory is limited by the maximum message size. Owned by the
+ * socket's input thread.
  */
 final class FrameReader {
 
@@ -25,7 +25,7 @@ final class FrameReader {
     private static final int KEEP_BYTES_MAX = 1024;
     private static final byte[] NOTHING = {};
 
-    /** Receives messages; ranges are valid during the call. */
+    /** Receives messages. Ranges are valid only during the call. */
     interface Messages {
         void text(byte[] bytes, int from, int to);
 
@@ -36,7 +36,7 @@ final class FrameReader {
         void pong(byte[] payload);
 
         /**
-         * @param code {@link CloseCode#NO_STATUS} when the client gave none
+         * @param code {@link CloseCode#NO_STATUS} if the client sent none
          */
         void close(int code);
     }
@@ -53,7 +53,7 @@ final class FrameReader {
         this.messages = messages;
     }
 
-    /** Takes the next bytes of the stream. */
+    /** Consumes the next bytes of the stream. */
     void feed(byte[] bytes, int from, int length) throws FrameException {
         if (input.length - filled < length) {
             input = Arrays.copyOf(input, Math.max(2 * input.length, filled + length));
@@ -74,12 +74,14 @@ final class FrameReader {
         }
     }
 
-    /** The bytes that were not handled, from the frame on that broke the protocol. */
+    /** The unprocessed bytes, starting with the frame that violated the protocol. */
     byte[] rest() {
         return Arrays.copyOf(input, filled);
     }
 
-    /** Handles the frame at that position; its end, or the position when it is not all there. */
+    /**
+     * Handles the frame at the position. Returns its end, or the same position if it is incomplete.
+     */
     private int frame(int at) throws FrameException {
         int available = filled - at;
         if (available < 2) {

@@ -56,7 +56,7 @@ final class Frames {
     record Parts(
             boolean isBinary, JsonBytes head, byte[] middle, int from, int length, JsonBytes tail) {
 
-        /** A smaller frame is copied together, since that is cheaper than three writes. */
+        /** A smaller frame is copied into one buffer, which is cheaper than three writes. */
         private static final int COPIED_BYTES_MAX = 64 * 1024;
 
         void writeTo(SocketWriter writer) throws IOException {

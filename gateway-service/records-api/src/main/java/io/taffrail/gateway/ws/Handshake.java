@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The opening handshake of RFC 6455, section 4.2. Errors are answered in HTTP, before the upgrade.
- * {@code OriginFilter} has already refused pages of foreign origins.
+ * The opening handshake of RFC 6455, section 4.2. Errors are returned as HTTP responses, before the
+ * upgrade. {@code OriginFilter} has already rejected requests from disallowed origins.
  */
 final class Handshake {
 
@@ -25,7 +25,7 @@ final class Handshake {
 
     private Handshake() {}
 
-    /** Checks the request and sets the headers of the answer; the status is the upgrade's. */
+    /** Validates the request and sets the response headers. The upgrade sets the status. */
     static void accept(HttpCall call, Subprotocol subprotocol) {
         requireUpgrade(call);
         var response = call.response();
@@ -63,8 +63,8 @@ final class Handshake {
     }
 
     /**
-     * The first offered subprotocol that this path supports. One of them may be a token: pages can
-     * set no headers for a socket.
+     * The first offered subprotocol that this path supports. An offer may be a token, because
+     * browsers cannot set headers on a WebSocket.
      */
     static Subprotocol subprotocol(HttpCall call, List<Subprotocol> spoken) {
         String offered = call.header("Sec-WebSocket-Protocol");

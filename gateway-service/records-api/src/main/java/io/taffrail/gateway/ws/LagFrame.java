@@ -6,7 +6,7 @@ import io.taffrail.gateway.lag.WatchedGroup;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** How far one group is behind, as a frame. */
+/** Builds the frame that reports one group's lag. */
 final class LagFrame {
 
     private static final String DEAD = "Dead";
@@ -14,7 +14,7 @@ final class LagFrame {
     private LagFrame() {}
 
     /**
-     * @param hasPartitions whether it has each partition beside the sum
+     * @param hasPartitions whether to include each partition in addition to the total
      */
     static JsonBytes of(String id, WatchedGroup group, boolean hasPartitions) {
         JsonBytes out = head(id, group.group(), group.state(), group.members());
@@ -35,7 +35,7 @@ final class LagFrame {
         return out.raw((byte) '}');
     }
 
-    /** Kafka's state of a group that no longer exists. */
+    /** Reports a group that no longer exists, with Kafka's state for such a group. */
     static JsonBytes gone(String id, String group) {
         return head(id, group, DEAD, 0).ascii(",\"lag\":0,\"lag_seconds\":0").raw((byte) '}');
     }
@@ -63,7 +63,7 @@ final class LagFrame {
         out.raw((byte) '}');
     }
 
-    /** In tenths of a second. */
+    /** Rounds to a tenth of a second. */
     private static void seconds(JsonBytes out, @Nullable Double seconds) {
         if (seconds == null) {
             out.ascii("null");

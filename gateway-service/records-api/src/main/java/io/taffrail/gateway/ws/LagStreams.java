@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lags that one socket watches: a frame for each group at once, and then for each whose numbers
- * are others than those that were sent. Each watch has its own thread, which blocks on a slow
- * client and then sends only the newest numbers.
+ * The lag watches of one socket. A watch sends a frame for each group immediately, and again
+ * whenever the group's values change. Each watch has its own thread, which blocks on a slow client
+ * and then sends only the latest values.
  */
 final class LagStreams {
 
@@ -44,7 +44,7 @@ final class LagStreams {
     }
 
     /**
-     * @param group null for all
+     * @param group null for all groups
      */
     void start(String id, @Nullable String group) {
         LagWatcher watcher = watch.watch(group);
@@ -55,7 +55,7 @@ final class LagStreams {
         }
     }
 
-    /** Whether there was one of that name. */
+    /** Returns whether a watch with that id existed. */
     boolean stop(String id) {
         LagWatcher watcher = running.remove(id);
         if (watcher != null) {
@@ -89,7 +89,7 @@ final class LagStreams {
                     }
                 }
                 if (isFirst) {
-                    // Without any group there would be no other answer.
+                    // Otherwise there would be no response if no group exists.
                     isFirst = false;
                     socket.send(ServerFrames.caughtUp(id));
                 }
@@ -100,7 +100,7 @@ final class LagStreams {
             Thread.currentThread().interrupt();
         } finally {
             watcher.close();
-            // Only its own: after unsubscribe the id may name something else already.
+            // Remove only this watch: after an unsubscribe, the id may have been reused.
             running.remove(id, watcher);
         }
     }

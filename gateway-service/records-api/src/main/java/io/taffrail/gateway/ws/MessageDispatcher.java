@@ -1,6 +1,6 @@
 package io.taffrail.gateway.ws;
 
-/** Hands a socket's messages to its session, and answers those that are the protocol's own. */
+/** Passes a socket's messages to its session, and responds to control frames. */
 final class MessageDispatcher implements FrameReader.Messages {
 
     private final Socket socket;

@@ -6,13 +6,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Frames from threads that must not block on a client. They are sent in their order, since a client
- * takes the later of two answers as the present state. Any thread. The queue stays short: the
- * socket spools what its client does not read, and then stops reading the commands that cause more.
+ * Queues frames from threads that must not block on a client. Frames are sent in order, because a
+ * client treats the later of two responses as the current state. Thread-safe. The queue stays
+ * short: the socket spools unread output, and then stops reading the commands that cause more.
  */
 final class NoticeQueue {
 
-    /** Frames that wait together share one write. */
+    /** Queued frames are combined into writes of about this size. */
     private static final int WRITE_BYTES = 16 * 1024;
 
     private final Socket socket;
@@ -30,7 +30,7 @@ final class NoticeQueue {
         }
     }
 
-    /** Blocks until the frames that are waiting have been passed to the socket. */
+    /** Blocks until the queued frames have been passed to the socket. */
     synchronized void awaitSent() throws InterruptedException {
         while (count.get() > 0) {
             wait();

@@ -44,7 +44,7 @@ public final class OpenSockets {
         closed.merge(reason, 1L, Long::sum);
     }
 
-    /** How many sockets the gateway has closed for this reason. */
+    /** The number of sockets that the gateway has closed for this reason. */
     public long closedCount(CloseReason reason) {
         return closed.getOrDefault(reason, 0L);
     }
@@ -67,25 +67,24 @@ public final class OpenSockets {
         return sockets.size();
     }
 
-    /** How many may be open. */
+    /** The maximum number of open sockets. */
     public int max() {
         return limits.sockets().max();
     }
 
-    /** How many were refused because so many were open. */
+    /** The number of sockets rejected because of the limit. */
     public long refused() {
         return refused.get();
     }
 
-    /** The bytes that are kept for clients that do not read. */
+    /** The bytes buffered for clients that are not reading. */
     public long unreadBytes() {
         return sockets.keySet().stream().mapToLong(Socket::unsentBytes).sum();
     }
 
     /**
-     * Sockets in their handshake are not counted yet, so the maximum may be exceeded by a few.
-     *
-     * @throws ProblemException when there is no room for another one
+     * Sockets in their handshake are not counted yet, so the limit may be exceeded slightly.
+     * @throws ProblemException if the limit is reached
      */
     void requireRoom() {
         if (sockets.size() >= max()) {
@@ -117,7 +116,8 @@ public final class OpenSockets {
                     Thread.ofVirtual().start(socket::drain);
                 }
                 if (Math.floorMod(socket.hashCode() - ticks, pingTicks) == 0) {
-                    // Each in its own second: a hundred thousand at once would take much memory.
+                    // Pings are spread over the interval: a hundred thousand at once would use too
+                    // much memory.
                     Thread.ofVirtual().start(socket::ping);
                 }
             }
@@ -134,8 +134,9 @@ public final class OpenSockets {
     }
 
     /**
-     * Tells every client to reconnect later, also new ones, and closes the sockets. Returns when
-     * all were told, or after a moment, so that a client that does not read delays no other.
+     * Notifies every client, including new ones, to reconnect later, and closes the sockets.
+     * Returns when all are notified or after a short timeout, so that a client that is not reading
+     * does not delay the others.
      */
     public void closeAll() {
         isClosing = true;
@@ -156,7 +157,7 @@ public final class OpenSockets {
                         JsonBytes farewell = ServerFrames.goingAway(RECONNECT_AFTER_MS);
                         socket.send(farewell);
                     } catch (IOException e) {
-                        // It is gone already.
+                        // The socket has already closed.
                     }
                     socket.close(CloseCode.GOING_AWAY, "the gateway is shutting down");
                     closed(socket);

@@ -25,8 +25,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket on which the client subscribes and produces by frames. On {@code /topics/{t}/ws} it
- * begins with one subscription, which has its options from the query and no id.
+ * A session in which the client subscribes and produces with command frames. On {@code
+ * /topics/{t}/ws}, it starts with one subscription, which has no id and takes its options from the
+ * query.
  */
 final class OperationsSession implements Session {
 
@@ -50,12 +51,15 @@ final class OperationsSession implements Session {
     private @Nullable SocketTransactions transactions;
     private @Nullable Answer<ReaderStart> firstStart;
 
-    /** The command in progress, and acknowledgements without a response. Guarded by this. */
+    /**
+     * Counts the command in progress, and the acknowledgements that await a response. Guarded by
+     * this.
+     */
     private int pendingCommands;
 
     /**
-     * @param caller whose socket it is
-     * @param first the subscription that exists from the start, or null
+     * @param caller the owner of the socket
+     * @param first the initial subscription, or null
      */
     OperationsSession(
             Socket socket,
@@ -81,7 +85,7 @@ final class OperationsSession implements Session {
         return this;
     }
 
-    /** Each subscription ends by itself when its own right is withdrawn. */
+    /** A subscription whose permission is revoked ends independently of the socket. */
     @Override
     public @Nullable Rejected objection() {
         return owner.objection();
@@ -228,7 +232,7 @@ final class OperationsSession implements Session {
         }
     }
 
-    /** Subscriptions and watches share their names and their bound. */
+    /** Subscriptions and watches share one id namespace and one limit. */
     private boolean hasRoomFor(String id) {
         if (running.containsKey(id) || lags.has(id) || queues.has(id)) {
             socket.close(CloseCode.DUPLICATE_ID, "subscription id is in use: " + id);
@@ -248,7 +252,7 @@ final class OperationsSession implements Session {
         return true;
     }
 
-    /** Where the partitions end now, so that a client knows what lies before it. */
+    /** The current end offsets, so that the client knows its backlog. */
     private Map<TopicPartition, Long> ends(SubscribeOptions options) {
         var ends =
                 services.subscriptions()
@@ -326,7 +330,7 @@ final class OperationsSession implements Session {
                 .whenComplete((_, _) -> countPending(-1));
     }
 
-    /** Made on demand, since most sockets only read. */
+    /** Created on demand, because most sockets only read. */
     private SocketTransactions transactions() {
         if (transactions == null) {
             transactions = new SocketTransactions(running.values());
@@ -352,7 +356,7 @@ final class OperationsSession implements Session {
         if (isGone) {
             socket.disconnect();
         }
-        // Only its own: after unsubscribe the id may name another subscription already.
+        // Remove only this subscription: after an unsubscribe, the id may have been reused.
         running.remove(id, entry);
         if (first != null
                 && entry.runner().isComplete()

@@ -11,7 +11,7 @@ import io.taffrail.gateway.queue.Settlement;
 import io.taffrail.gateway.stream.Credit;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.wire.Holding;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueResult;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One subscription to a queue. Its thread acquires records only when the client has credit, a free
- * slot and room in its connection, because a record that waits here would use up its lock.
+ * slot and a writable connection, because the lock of a record would expire while it waits here.
  */
 final class QueueStream {
 
@@ -62,10 +62,10 @@ final class QueueStream {
         this.credit = new Credit(command.creditRecords(), Credit.UNLIMITED);
     }
 
-    /** Delivers records until it is stopped, or returns the error that has ended it. */
+    /** Delivers records until it is stopped, or returns the error that ended it. */
     @Nullable Rejected run() throws IOException, InterruptedException {
         if (wanted() == 0) {
-            // Finds or creates the queue now, so that later credit does not undo a deletion.
+            // Find or create the queue now, so that later credit does not recreate a deleted queue.
             var _ = worker.receive(0, command.options(), this::offer);
         }
         Rejected error = null;
@@ -89,7 +89,7 @@ final class QueueStream {
         Holding holding = session.holding();
         if (holding.room(command.options().limit()) == 0) {
             boolean isHanging = holding.isSilent() && holding.records() == 0 && wanted() > 0;
-            // A command ends the wait, and also the silence.
+            // A command ends the wait, and shows that the client is active.
             return !worker.pause(CHECK_MS) && isHanging ? silence() : null;
         }
         if (isWorthRepeating) {
@@ -113,7 +113,7 @@ final class QueueStream {
 
     private Rejected silence() {
         return new Rejected(
-                Rejection.INVALID_RECORD_STATE,
+                ErrorCode.INVALID_RECORD_STATE,
                 "no record of this subscription was settled within its lock of %d ms: subscribe again, and settle or renew each record, or use a longer lock"
                         .formatted(grantedLockMs));
     }

@@ -20,7 +20,7 @@ final class QueueStreams {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueueStreams.class);
 
-    /** Above this many unanswered settlements, the socket reads no further input. */
+    /** Above this many pending settlements, the socket stops reading input. */
     private static final int SETTLEMENTS_MAX = 256;
 
     private final Socket socket;
@@ -137,7 +137,7 @@ final class QueueStreams {
                         });
     }
 
-    /** For receipts that were sent with another id than that of a queue subscription. */
+    /** The error for receipts whose id is not that of a queue subscription. */
     static JsonBytes unknown(String id) {
         return ServerFrames.error(
                 id,

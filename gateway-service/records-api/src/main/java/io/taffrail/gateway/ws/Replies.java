@@ -9,9 +9,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The answers to what a socket produces, in the order in which it asked, written by a thread of
- * their own, which waits for each outcome in turn. When too many answers are due, the socket reads
- * no further input.
+ * Sends the responses to a socket's produce requests in request order. A dedicated thread waits for
+ * each result in turn. When too many responses are pending, the socket stops reading input.
  */
 final class Replies {
 
@@ -41,17 +40,17 @@ final class Replies {
         add(new Outcome(id, records, deliveries));
     }
 
-    /** Sends a frame once all that was asked before it is answered. */
+    /** Sends a frame after the responses to all earlier requests. */
     void add(JsonBytes frame) {
         add(new Ready(frame));
     }
 
-    /** The same for a frame that is made when its outcome is known. */
+    /** Sends a frame that is built when its result is known, in the same order. */
     void add(CompletableFuture<JsonBytes> frame) {
         add(new Later(frame));
     }
 
-    /** Runs the task after the responses that are due now. */
+    /** Runs the task after the currently pending responses. */
     void then(Runnable task) {
         add(new Task(task));
     }
@@ -74,7 +73,7 @@ final class Replies {
                 send(due.take());
             }
         } catch (IOException | InterruptedException e) {
-            // The socket has closed; the records that it sent are written all the same.
+            // The socket has closed. The records that it sent are still written.
             due.clear();
         }
     }

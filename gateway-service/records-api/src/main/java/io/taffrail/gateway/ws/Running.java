@@ -7,16 +7,15 @@ import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.SubscriptionRunner;
 import io.taffrail.gateway.stream.Subscriptions;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription of a socket.
- *
- * @param number by which binary frames name it
+ * An active subscription of a socket.
+ * @param number identifies it in binary frames
  * @param group null for a subscription without a group
  */
 record Running(
@@ -34,8 +33,8 @@ record Running(
     }
 
     /**
-     * Moves the partitions that the position names, or all of them. Blocks until the offsets are
-     * known.
+     * Seeks the partitions that the position specifies, or all of them. Blocks until the offsets
+     * are known.
      */
     Answer<?> seek(StartPosition to, Subscriptions subscriptions) {
         Answer<List<TopicPartition>> read =
@@ -60,7 +59,7 @@ record Running(
                 to instanceof StartPosition.At at ? List.copyOf(at.nextOffsets().keySet()) : read;
         if (read.isEmpty()) {
             return Answer.refused(
-                    Rejection.ILLEGAL_GENERATION,
+                    ErrorCode.ILLEGAL_GENERATION,
                     "the member has no partition to seek in: wait for \"assigned\"");
         }
         List<TopicPartition> others = new ArrayList<>(named);
@@ -68,7 +67,7 @@ record Running(
         return others.isEmpty()
                 ? Answer.of(named)
                 : Answer.refused(
-                        Rejection.INVALID_REQUEST,
+                        ErrorCode.INVALID_REQUEST,
                         "the subscription does not read "
                                 + others
                                 + ", so the seek was not applied: specify only its own partitions");

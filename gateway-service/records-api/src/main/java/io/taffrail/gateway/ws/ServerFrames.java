@@ -15,14 +15,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The frames that a server sends in {@code json.v1}, except those of records. */
+/** The frames that the server sends in {@code json.v1}, except for record frames. */
 final class ServerFrames {
 
     private ServerFrames() {}
 
     /**
-     * @param number by which binary frames name the subscription, or -1
-     * @param ends of the partitions where they are known
+     * @param number identifies the subscription in binary frames, or -1
+     * @param ends the end offsets of the partitions, where known
      */
     static JsonBytes subscribed(
             String id, int number, Subscription subscription, Map<TopicPartition, Long> ends) {
@@ -51,7 +51,7 @@ final class ServerFrames {
     }
 
     /**
-     * @param number by which binary frames name the subscription, or -1
+     * @param number identifies the subscription in binary frames, or -1
      */
     static JsonBytes joining(String id, int number, String group, String memberId) {
         JsonBytes out = begin("subscribed", id);

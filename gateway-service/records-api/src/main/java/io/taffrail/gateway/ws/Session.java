@@ -12,14 +12,14 @@ public interface Session {
     void text(byte[] bytes, int from, int to);
 
     /**
-     * Why the socket is to end, as when a right was withdrawn, or null. Asked once a second, by a
-     * thread that must not wait.
+     * Why the socket must be closed, such as a revoked permission, or null. Called once a second,
+     * by a thread that must not block.
      */
     default @Nullable Rejected objection() {
         return null;
     }
 
-    /** The client reads again, after records were held back from it. Any thread. */
+    /** The client is reading again after records were held back. Called on any thread. */
     default void hasRoom() {}
 
     /** The socket has closed; the session must end its subscriptions. */

@@ -1,9 +1,9 @@
 package io.taffrail.gateway.ws;
 
 /**
- * Skips the frames that a client still sends after the server's close frame, up to its own close
- * frame. If the connection closed with unread input, the system would reset it, and the client
- * would lose the reason.
+ * Skips the frames that a client sends after the server's close frame, up to its own close frame.
+ * If the connection were closed with unread input, the operating system would reset it, and the
+ * client would lose the close reason.
  */
 final class SkippedFrames {
 
@@ -15,7 +15,7 @@ final class SkippedFrames {
     private long payloadLeft;
 
     /**
-     * @return whether the client's close frame was among them
+     * @return whether the bytes contain the client's close frame
      */
     boolean endWith(byte[] bytes, int from, int to) {
         int at = from;

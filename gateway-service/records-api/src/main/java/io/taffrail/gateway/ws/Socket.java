@@ -14,17 +14,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket: sends whole frames of several writers in order, and tracks whether the client is
- * alive. Only {@link #flush} waits for the client. Records are taken only while everything before
- * them is written, so replies and control frames overtake a backlog. Any thread; callbacks run
- * without the lock.
+ * One WebSocket. Sends the frames of several writers whole and in order, and tracks whether the
+ * client is alive. Only {@link #flush} waits for the client. Records are accepted only when all
+ * earlier output is written, so replies and control frames overtake a backlog. Thread-safe;
+ * callbacks run without the lock.
  */
 public final class Socket {
 
-    /** Above this many bytes of unsent replies no input is read, since commands add more. */
+    /**
+     * Above this many bytes of unsent replies, no input is read, because commands cause more
+     * replies.
+     */
     static final int UNSENT_BYTES_MAX = 1024 * 1024;
 
-    /** The time that a client without a backlog has to answer a close frame. */
+    /** The time that a client without a backlog has to respond to a close frame. */
     private static final long ANSWER_MS_MAX = 2_000;
 
     private static final long DRAIN_MS = 1_000;
@@ -44,7 +47,7 @@ public final class Socket {
     private boolean isRunningTasks;
     private final ReadWindow window;
 
-    /** A socket that shares nothing with others. */
+    /** Creates a socket with its own context. */
     public Socket(SocketOutput output, Clock clock) {
         this(
                 output,
@@ -63,7 +66,7 @@ public final class Socket {
         this.lastAliveNs = context.clock().nanoTime();
     }
 
-    /** Sets the session that gets a signal when records can be offered again. */
+    /** Sets the callback that runs when records can be offered again. */
     void onRoom(Runnable told) {
         onRoom = told;
     }
@@ -73,14 +76,14 @@ public final class Socket {
         window.onLatePong(task);
     }
 
-    /** Sends one text frame. A caller that does not answer input must also {@link #flush}. */
+    /** Sends one text frame. A caller that is not responding to input must also {@link #flush}. */
     void send(JsonBytes json) throws IOException {
         JsonBytes frame =
                 Frames.text(new JsonBytes(TextFrame.HEADER_BYTES_MAX + json.size()), json);
         sendFrames(frame.array(), frame.size());
     }
 
-    /** Sends bytes that are whole frames. */
+    /** Sends bytes that consist of complete frames. */
     void sendFrames(byte[] frames, int length) throws IOException {
         var _ =
                 write(() -> {
@@ -99,16 +102,16 @@ public final class Socket {
                 });
     }
 
-    /** Whether records can be offered now. If not, the session gets a signal when they can. */
+    /** Whether records can be offered now. If not, the session is notified when they can. */
     synchronized boolean hasRoom() {
         isRoomAwaited |= writer.isFull();
         return !writer.isFull();
     }
 
     /**
-     * The same for a subscription, which also waits until the client has confirmed enough records.
-     *
-     * @param ownRecords {@link #sentRecords} after its last record
+     * The variant for a subscription, which also waits until the client has confirmed enough
+     * records.
+     * @param ownRecords {@link #sentRecords} after the subscription's last record
      */
     synchronized boolean hasRoom(long ownRecords) {
         boolean hasRoom = !writer.isFull() && window.hasRoom(ownRecords);
@@ -135,10 +138,8 @@ public final class Socket {
     }
 
     /**
-     * Sends records that are one frame each, up to the next ping and as far as the client takes
-     * them.
-     *
-     * @return the first record that was not taken
+     * Sends records that are one frame each, until a ping is due or the connection accepts no more.
+     * @return the index of the first record that was not accepted
      */
     int offer(EncodedRecords frames, int from, int to) throws IOException {
         return write(() -> {
@@ -159,9 +160,8 @@ public final class Socket {
     }
 
     /**
-     * Sends one frame of records, and returns false if there is no room for it.
-     *
-     * @param records how many count towards the {@link ReadWindow}
+     * Sends one frame of records, or returns false if the socket is not writable.
+     * @param records the number of records that count towards the {@link ReadWindow}
      */
     boolean offer(Frames.Parts frame, int records) throws IOException {
         int taken =
@@ -228,7 +228,7 @@ public final class Socket {
         throw new IOException("the socket is closed");
     }
 
-    /** Runs the task once the client has read all frames so far; never if it does not. */
+    /** Runs the task if and when the client has read all frames sent so far. */
     void whenRead(Runnable task) {
         synchronized (this) {
             window.await(writer.acceptedBytes(), task);
@@ -237,7 +237,7 @@ public final class Socket {
         runReadyTasks();
     }
 
-    /** One thread at a time runs them, so that they keep their order. */
+    /** Only one thread at a time runs the tasks, so that they stay in order. */
     private void runReadyTasks() {
         for (Runnable task = nextTask(false); task != null; task = nextTask(true)) {
             task.run();
@@ -253,7 +253,7 @@ public final class Socket {
         return task;
     }
 
-    /** Writes the unsent bytes, as far as the client has made room for them. */
+    /** Writes as many of the unsent bytes as the connection accepts. */
     public void drain() {
         boolean hasRoom;
         boolean isOver;
@@ -292,7 +292,7 @@ public final class Socket {
         }
     }
 
-    /** Whether more input may be read. If not, the output is told when to resume. */
+    /** Whether more input may be read. If not, the output is notified when reading can resume. */
     synchronized boolean mayRead() {
         isInputPaused = !isClosed && writer.unsentReplyBytes() > UNSENT_BYTES_MAX;
         return !isInputPaused;
@@ -318,9 +318,9 @@ public final class Socket {
     }
 
     /**
-     * Sends a close frame, and ends the connection when the client has answered it or has stopped
-     * reading. Input is read until then: a connection that closes with unread input is reset, and
-     * the client loses the reason.
+     * Sends a close frame, and closes the connection when the client has responded or stopped
+     * reading. Input is read until then, because a connection that closes with unread input is
+     * reset, and the client loses the reason.
      */
     public void close(int code, String reason) {
         if (sendClose(code, reason) && code != CloseCode.NORMAL) {
@@ -328,7 +328,9 @@ public final class Socket {
         }
     }
 
-    /** Answers the close frame of a client, and ends the connection when that is written. */
+    /**
+     * Responds to a client's close frame, and closes the connection when the response is written.
+     */
     void closeBack(int code) {
         synchronized (this) {
             isClosedByClient = true;
@@ -344,7 +346,7 @@ public final class Socket {
     }
 
     /**
-     * @return false when the socket was closed before
+     * @return false if the socket was already closed
      */
     private boolean sendClose(int code, String reason) {
         byte[] frame = Frames.close(code, reason);
@@ -379,7 +381,7 @@ public final class Socket {
         return writer.isFull() || window.hasUnconfirmed();
     }
 
-    /** Waits until the connection has ended, for as long as a client may take to answer. */
+    /** Waits until the connection has closed, up to the time that a client has to respond. */
     void awaitGone() {
         var _ = awaitGone(ANSWER_MS_MAX);
     }
@@ -401,14 +403,14 @@ public final class Socket {
         output.disconnect();
     }
 
-    /** Ends the connection without a close frame. Has no effect once the socket is closed. */
+    /** Closes the connection without a close frame. Has no effect once the socket is closed. */
     public void disconnect() {
         if (!isClosed) {
             abort();
         }
     }
 
-    /** Ends the connection at once, also while a close frame is on its way. */
+    /** Closes the connection immediately, even if a close frame is in flight. */
     void abort() {
         var _ = end();
         output.disconnect();
@@ -426,20 +428,19 @@ public final class Socket {
         return wasOpen;
     }
 
-    /** Whether the socket neither sends nor handles frames any more. */
+    /** Whether the socket has stopped sending and handling frames. */
     public boolean isClosed() {
         return isClosed;
     }
 
-    /** Whether the connection has ended as well. */
+    /** Whether the underlying connection has also closed. */
     boolean isGone() {
         return gone.getCount() == 0;
     }
 
     /**
-     * Called once a second. The system reports room only when a third of its buffer is free, which
-     * takes a slow reader long.
-     *
+     * Called once a second. The operating system reports a socket as writable only when a third of
+     * its buffer is free, which takes a long time with a slow reader.
      * @return whether {@link #drain} should be called
      */
     synchronized boolean tick() {
@@ -455,7 +456,7 @@ public final class Socket {
         return writer.acceptedBytes();
     }
 
-    /** Whether the connection has taken all bytes before that position. */
+    /** Whether the connection has accepted all bytes before the position. */
     synchronized boolean isWritten(long position) {
         return writer.writtenBytes() >= position;
     }
@@ -464,7 +465,7 @@ public final class Socket {
         return writer.unsentBytes();
     }
 
-    /** The client has sent something. That does not extend the time for a close frame. */
+    /** Records input from the client. Input does not extend the close timeout. */
     void heard() {
         if (!isClosed) {
             alive();
@@ -492,7 +493,7 @@ public final class Socket {
         lastAliveNs = context.clock().nanoTime();
     }
 
-    /** For how long the client has neither sent nor read anything. */
+    /** How long the client has neither sent nor read anything. */
     long silentMs() {
         return (context.clock().nanoTime() - lastAliveNs) / 1_000_000;
     }

@@ -9,12 +9,12 @@ import io.taffrail.kernel.runtime.Clock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose socket it is. A page can set no headers for a socket, so it may say that in its first
- * frame, and again before its token ends.
+ * The identity of a socket's client. A browser cannot set headers on a WebSocket, so it may
+ * authenticate in its first frame, and again before its token expires.
  */
 final class SocketCaller {
 
-    /** So long a socket may stay open before it says whose it is. */
+    /** How long a socket may stay open before it authenticates. */
     private static final long SIGN_IN_MS_MAX = 5_000;
 
     private final CallerAccess caller;
@@ -28,14 +28,14 @@ final class SocketCaller {
         this.openedMs = clock.nowMs();
     }
 
-    /** Why the socket is to end, or null. */
+    /** Why the socket must be closed, or null. */
     @Nullable Rejected objection() {
         boolean mayStillSay =
                 caller.isMissing() && services.clock().nowMs() - openedMs < SIGN_IN_MS_MAX;
         return mayStillSay ? null : caller.end();
     }
 
-    /** Takes over what the client shows; gives the answer. */
+    /** Authenticates the client's token, and returns the response frame. */
     JsonBytes show(Command.Authenticate command) {
         return switch (services.signIn().of(command.token(), caller.caller().host())) {
             case Answer.Refused<CallerAccess> refused ->

@@ -3,13 +3,12 @@ package io.taffrail.gateway.ws;
 import io.taffrail.gateway.rest.connection.ConnectionBound;
 
 /**
- * The bounds of WebSockets.
- *
- * @param sockets how many may be open; one more is refused
- * @param messageBytesMax the largest message of a client
- * @param subscriptionsMax subscriptions on one socket
- * @param pingMs how often a silent socket gets a ping
- * @param silenceMsMax how long a socket may neither send nor read before it is closed
+ * The limits of WebSockets.
+ * @param sockets the limit on open sockets, beyond which connections are rejected
+ * @param messageBytesMax the maximum size of a client message
+ * @param subscriptionsMax the maximum number of subscriptions per socket
+ * @param pingMs how often an idle socket is pinged
+ * @param silenceMsMax how long a socket may go without sending or reading before it is closed
  */
 public record SocketLimits(
         ConnectionBound sockets,

@@ -6,21 +6,21 @@ import java.io.IOException;
 public interface SocketOutput {
 
     /**
-     * @return how many bytes were taken: fewer when the client does not read them now
+     * @return the number of bytes accepted, which is lower if the client is not reading
      */
     int offer(byte[] bytes, int from, int length) throws IOException;
 
-    /** Whether all bytes that were taken have been passed to the system. */
+    /** Whether all accepted bytes have been passed to the operating system. */
     default boolean isDrained() {
         return true;
     }
 
-    /** Has {@link Socket#drain} called when the client reads again. */
+    /** Arranges for {@link Socket#drain} to be called when the connection is writable again. */
     default void awaitRoom() {}
 
-    /** Reads input again, after {@link Socket#mayRead} returned false. */
+    /** Resumes reading input after {@link Socket#mayRead} returned false. */
     default void resumeInput() {}
 
-    /** Ends the connection at once; any thread may call, more than once. */
+    /** Closes the connection immediately. Thread-safe and idempotent. */
     void disconnect();
 }

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the records that a socket's frames bring. Owned by the thread of the socket's input. */
+/** Produces the records in a socket's frames. Owned by the socket's input thread. */
 final class SocketProducer {
 
     private final Socket socket;
@@ -99,7 +99,10 @@ final class SocketProducer {
         }
     }
 
-    /** Runs the task after the responses that are due now. Any thread that may block. */
+    /**
+     * Runs the task after the currently pending responses. May be called from any thread that can
+     * block.
+     */
     void afterResponses(Runnable task) {
         Replies due = replies;
         if (due == null) {

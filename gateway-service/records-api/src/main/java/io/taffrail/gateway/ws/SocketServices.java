@@ -13,8 +13,7 @@ import io.taffrail.kernel.runtime.Clock;
 
 /**
  * The services that sessions use.
- *
- * @param signIn for clients that show their token in a frame
+ * @param signIn authenticates clients that send their token in a frame
  * @param dropped counts the records that slow readers skipped
  */
 public record SocketServices(

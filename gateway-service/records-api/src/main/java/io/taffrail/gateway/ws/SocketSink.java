@@ -16,8 +16,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Sends a subscription's records down a socket: as frames of one record each, which all sockets
- * share byte by byte, or as {@code records} frames around a shared run of records.
+ * Sends a subscription's records on a socket: either as one frame per record, whose bytes all
+ * sockets share, or as {@code records} frames that wrap a shared run of records.
  */
 final class SocketSink implements RecordSink {
 
@@ -37,8 +37,8 @@ final class SocketSink implements RecordSink {
     private boolean isMuted;
 
     /**
-     * @param isWhatSocketIsFor the socket was opened for this subscription only, and closes when it
-     *     is refused; otherwise its client would wait for ever
+     * @param isWhatSocketIsFor whether the socket was opened only for this subscription, and closes
+     * when it is rejected, so that the client does not wait forever
      * @param number the subscription's number in binary frames
      * @param dropped counts the records that a slow reader skipped
      */
@@ -59,7 +59,7 @@ final class SocketSink implements RecordSink {
         this.dropped = dropped;
     }
 
-    /** No frame of the subscription is sent after this returns. Any thread. */
+    /** No frame of the subscription is sent after this returns. Thread-safe. */
     synchronized void mute() {
         isMuted = true;
     }
@@ -95,7 +95,7 @@ final class SocketSink implements RecordSink {
                                         true, head, records.bytes(), start, length, NO_TAIL);
                         yield socket.offer(frame, to - from) ? to : from;
                     }
-                    // Without the comma of the last.
+                    // Omit the comma after the last element.
                     case ELEMENT ->
                             socket.offer(
                                             elements(records.bytes(), start, length - 1, resume),
@@ -125,7 +125,7 @@ final class SocketSink implements RecordSink {
         return new Frames.Parts(false, head, bytes, start, length, tail);
     }
 
-    /** What stands before the batches; see docs/formats/websocket-binary.md. */
+    /** The header that precedes the batches; see docs/formats/websocket-binary.md. */
     private JsonBytes binaryHead(TopicPartition partition) {
         byte[] topic = partition.topic().getBytes(StandardCharsets.UTF_8);
         ByteBuffer bytes =
@@ -196,7 +196,7 @@ final class SocketSink implements RecordSink {
 
     @Override
     public void flush() {
-        // The socket writes each frame as soon as the client has room for it.
+        // The socket writes each frame as soon as the connection is writable.
     }
 
     @Override
@@ -206,7 +206,7 @@ final class SocketSink implements RecordSink {
 
     @Override
     public void idle() {
-        // The socket's own heartbeat does this for all its subscriptions.
+        // The socket's heartbeat covers all its subscriptions.
     }
 
     @Override

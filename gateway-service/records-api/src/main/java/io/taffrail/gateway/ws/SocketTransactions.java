@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.transaction.AtomicWrite;
 import io.taffrail.gateway.transaction.Places;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the transactions of a socket in their order, and fences their offsets by the assignments of
- * its group members. Owned by the thread of the socket's input.
+ * Runs a socket's transactions in order, and fences their offsets by the assignments of its group
+ * members. Owned by the socket's input thread.
  */
 final class SocketTransactions {
     private static final int GROUPS_MAX = 1_000;
@@ -29,12 +29,18 @@ final class SocketTransactions {
     private final Collection<Running> running;
     private final Semaphore waitingAcks = new Semaphore(WAITING_ACKS_MAX);
 
-    /** A former member is not a client outside the group, whose commits are not fenced. */
+    /**
+     * A former member must not be treated as a client outside the group, whose commits are not
+     * fenced.
+     */
     private final Set<String> joined = new HashSet<>();
 
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-    /** The partitions whose offsets have failed since the socket last had no transaction. */
+    /**
+     * The partitions whose offset commits have failed since the socket last had no pending
+     * transaction.
+     */
     private final Set<TopicPartition> failed = ConcurrentHashMap.newKeySet();
 
     /**
@@ -50,7 +56,10 @@ final class SocketTransactions {
         }
     }
 
-    /** One that waited for a failed one would commit past that one's records, so it fails too. */
+    /**
+     * A transaction that was queued behind a failed one fails too, because it would commit offsets
+     * past the failed transaction's records.
+     */
     CompletableFuture<Answer<Places>> write(
             AtomicWrite write, Function<AtomicWrite, CompletableFuture<Answer<Places>>> pool) {
         Set<TopicPartition> read = new HashSet<>();
@@ -101,7 +110,7 @@ final class SocketTransactions {
     private static <T> CompletableFuture<Answer<T>> afterFailure() {
         return CompletableFuture.completedFuture(
                 Answer.refused(
-                        Rejection.INVALID_TXN_STATE,
+                        ErrorCode.INVALID_TXN_STATE,
                         "nothing was committed, because an earlier transaction with an offset of the same partition"
                                 + " failed: retry both in order"));
     }
@@ -119,7 +128,7 @@ final class SocketTransactions {
                 return _ ->
                         CompletableFuture.completedFuture(
                                 Answer.refused(
-                                        Rejection.ILLEGAL_GENERATION,
+                                        ErrorCode.ILLEGAL_GENERATION,
                                         "this socket is no longer a member of group "
                                                 + entry.getKey()
                                                 + ", so the transaction was not run: subscribe again"));
@@ -128,7 +137,9 @@ final class SocketTransactions {
         return next;
     }
 
-    /** The one that has the partitions, or else any, which rejects them. */
+    /**
+     * The member that owns the partitions, or else any member of the group, which will reject them.
+     */
     private @Nullable GroupSubscription member(String group, Set<TopicPartition> partitions) {
         GroupSubscription found = null;
         for (Running each : running) {

@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 
-/** Upgrades HTTP requests to sockets with a session, or answers with an HTTP error. */
+/** Upgrades HTTP requests to sockets with a session, or responds with an HTTP error. */
 public final class SocketUpgrades implements WorkerSockets {
 
     private static final List<Subprotocol> BOTH = List.of(Subprotocol.JSON_V1, Subprotocol.BIN_V1);
@@ -97,7 +97,7 @@ public final class SocketUpgrades implements WorkerSockets {
                                 socket, services, caller, Subprotocol.JSON_V1, first));
     }
 
-    /** {@code /ws}: the client subscribes by frames. */
+    /** {@code /ws}: the client subscribes with command frames. */
     public void upgradeMultiplexed(HttpCall call) throws IOException, ServletException {
         Subprotocol subprotocol = Handshake.subprotocol(call, BOTH);
         CallerAccess caller = call.caller();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a socket's bytes in order without blocking, and spools those that the connection does not
- * take. Guarded by the socket, except for {@link #isFull} and {@link #unsentBytes}.
+ * accept. Guarded by the socket, except for {@link #isFull} and {@link #unsentBytes}.
  */
 final class SocketWriter {
 
@@ -17,7 +17,7 @@ final class SocketWriter {
     private final SocketOutput output;
     private final Spool spool;
 
-    /** Null while everything is written: an idle socket has no buffer. */
+    /** Null while everything is written, so that an idle socket has no buffer. */
     private volatile Spool.@Nullable Queue unsent;
 
     private long acceptedBytes;
@@ -39,7 +39,7 @@ final class SocketWriter {
         return queue == null ? 0 : queue.size();
     }
 
-    /** Notes that records end here. No more of them are accepted while any bytes are unsent. */
+    /** Marks the end of the records. No more records are accepted while any bytes are unsent. */
     void endRecords() {
         recordsEnd = acceptedBytes;
     }
@@ -61,10 +61,9 @@ final class SocketWriter {
     }
 
     /**
-     * Accepts what the connection takes now, and the rest of the frame in which that ends. Must not
-     * be called while the writer is full.
-     *
-     * @return the position up to which the frames were accepted
+     * Accepts the bytes that can be written now, plus the rest of a partially written frame. Must
+     * not be called while the writer is full.
+     * @return the end position of the accepted frames
      */
     int offer(byte[] frames, int from, int to, IntUnaryOperator frameEnd) throws IOException {
         int sent = from + output.offer(frames, from, to - from);
@@ -84,9 +83,8 @@ final class SocketWriter {
     }
 
     /**
-     * Writes the spooled bytes, as far as the connection takes them.
-     *
-     * @return whether it took any, which shows that the client reads
+     * Writes as many of the spooled bytes as the connection accepts.
+     * @return whether it accepted any, which shows that the client is reading
      */
     boolean drain() throws IOException {
         Spool.Queue queue = unsent;
@@ -95,7 +93,7 @@ final class SocketWriter {
         }
         long before = queue.size();
         if (before == 0) {
-            // With TLS the connection has bytes of its own to write.
+            // With TLS, the connection has its own buffered bytes to write.
             var _ = output.offer(NOTHING, 0, 0);
         }
         queue.writeTo(output::offer, PART_BYTES);
@@ -118,7 +116,7 @@ final class SocketWriter {
         return writtenBytes;
     }
 
-    /** The connection has ended. */
+    /** The connection has closed. */
     void discard() {
         Spool.Queue queue = unsent;
         if (queue != null) {

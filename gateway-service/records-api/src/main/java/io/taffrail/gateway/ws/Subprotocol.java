@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The subprotocol of a socket (RFC 6455, section 1.9). The default is JSON. */
 enum Subprotocol {
-    /** Records and all else as JSON in text frames. */
+    /** Records and all other messages are JSON in text frames. */
     JSON_V1("json.v1.taffrail.io"),
-    /** Records as stored batches in binary frames, all else as in {@link #JSON_V1}. */
+    /** Records are stored batches in binary frames. Other messages are as in {@link #JSON_V1}. */
     BIN_V1("bin.v1.taffrail.io");
 
     private final String token;

@@ -3,8 +3,8 @@ package io.taffrail.gateway.ws;
 import java.util.function.IntPredicate;
 
 /**
- * What binary frames call a subscription. A number is used again only after all others, so that
- * late frames of an ended subscription are not taken for those of a new one.
+ * Allocates the numbers that identify subscriptions in binary frames. A number is reused only after
+ * all others, so that late frames of an ended subscription are not mistaken for those of a new one.
  */
 final class SubscriptionNumbers {
 

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /topics/{t}/produce}: each text frame is one record, and each is answered. */
+/** {@code /topics/{t}/produce}: each text frame is one record, and gets one response. */
 final class TopicProduceSession implements Session {
 
     private final SocketServices services;
@@ -26,8 +26,9 @@ final class TopicProduceSession implements Session {
     private final Replies replies;
 
     /**
-     * @param caller whose socket it is
-     * @param isEnvelope whether a frame is an envelope with key and value, and not the value itself
+     * @param caller the owner of the socket
+     * @param isEnvelope whether a frame is an envelope with key and value, rather than the value
+     * itself
      */
     TopicProduceSession(
             Socket socket,
@@ -86,7 +87,7 @@ final class TopicProduceSession implements Session {
     }
 
     private void refuse(Problem problem) {
-        // In its order: there are no ids, so the client assigns the answers by their order.
+        // Keep the order: there are no ids, so the client matches responses by position.
         replies.add(ServerFrames.error("", problem));
     }
 

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Joins a {@link Socket} to the connection that Tomcat hands over after the handshake. Tomcat
+ * Connects a {@link Socket} to the connection that Tomcat hands over after the handshake. Tomcat
  * creates the object, so {@link #prepare} sets its fields before the handshake ends. Neither input
  * nor output blocks.
  */
@@ -39,7 +39,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     private record Active(
             Socket socket, Session session, FrameReader reader, OpenSockets sockets) {}
 
-    /** Not null once a frame of the client was invalid. */
+    /** Set once the client has sent an invalid frame. */
     private @Nullable SkippedFrames skipped;
 
     void prepare(
@@ -76,12 +76,13 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
                         new MessageDispatcher(socket, session));
         active = new Active(socket, session, reader, prepared.sockets());
         try {
-            // The handshake's answer has left, and its buffer is not needed until there is more.
+            // Once the handshake response is sent, its buffer is not needed until there is more
+            // output.
             ReleasableBuffers.flush(wrapper);
         } catch (IOException e) {
             LOG.debug("a socket closed during its handshake: {}", e.toString());
         }
-        // Tomcat does not see our writes, so it would time out a client that is reading.
+        // Tomcat does not see these writes, so it would time out a client that is reading.
         wrapper.setWriteTimeout(-1);
         prepared.sockets().opened(socket, session);
         session.opened();
@@ -146,7 +147,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     }
 
     /**
-     * @return false when the client has sent a close frame
+     * @return false if the client has sent a close frame
      */
     private boolean take(Active now, byte[] bytes, int from, int to) {
         if (skipped != null) {
@@ -163,7 +164,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
                     now, CloseCode.INTERNAL_ERROR, "internal error in the gateway; see its log");
         }
         if (now.socket().isClosed()) {
-            // Its subscriptions end now, and the connection ends when the client answers.
+            // Its subscriptions end now, and the connection closes when the client responds.
             now.sockets().closed(now.socket());
         }
         return true;
@@ -197,11 +198,11 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
 
     @Override
     public void timeoutAsync(long now) {
-        // No asynchronous I/O of Tomcat's is used, so none can time out.
+        // Tomcat's asynchronous I/O is not used, so nothing can time out.
     }
 
     @Override
     public void setSslSupport(SSLSupport sslSupport) {
-        // Nothing here asks for the TLS session.
+        // The TLS session is not needed.
     }
 }

@@ -1,7 +1,8 @@
 /**
- * WebSockets: the handshake, frames of RFC 6455, and sessions that subscribe and produce. We write
- * frames ourselves so that a record's frame is encoded once for all sockets. A socket's input is
- * handled by the container's virtual thread, one at a time; each subscription writes from its own.
+ * WebSockets: the handshake, RFC 6455 framing, and sessions that subscribe and produce. Framing is
+ * implemented here so that a record's frame is encoded once for all sockets. A socket's input is
+ * handled by one of the container's virtual threads at a time, and each subscription writes from
+ * its own thread.
  */
 @NullMarked
 package io.taffrail.gateway.ws;

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tells when the image has all that was written before a moment. One question for the log's end is
- * under way at a time; those that come meanwhile share the next one. Lives on the loop.
+ * Runs tasks once the image contains everything that was written before they were submitted. Only
+ * one request for the log end offset is in flight, and tasks that arrive meanwhile share the next
+ * one. Confined to the loop.
  */
 final class CurrentImage {
 
@@ -54,7 +55,7 @@ final class CurrentImage {
         }
     }
 
-    /** The log is read from its start, which has no answer for those who ask now. */
+    /** The log is reread from its start, so the request in flight will never complete. */
     private void askAgain() {
         List<Runnable> all = new ArrayList<>(asking);
         all.addAll(next);

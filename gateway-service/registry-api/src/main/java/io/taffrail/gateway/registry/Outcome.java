@@ -2,7 +2,7 @@ package io.taffrail.gateway.registry;
 
 import io.taffrail.schema.rules.Refusal;
 
-/** What became of a change: its answer, or a refusal. */
+/** The outcome of a change: its result, or a rejection. */
 sealed interface Outcome<T> {
 
     record Done<T>(T answer) implements Outcome<T> {}

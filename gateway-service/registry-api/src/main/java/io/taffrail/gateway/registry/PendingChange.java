@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A change that waits for its place in the log. Lives on the loop. */
+/** A change that is queued to be appended to the log. Confined to the loop. */
 final class PendingChange<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingChange.class);
@@ -26,12 +26,15 @@ final class PendingChange<T> {
         this.answer = answer;
     }
 
-    /** Whether its sender has given up. */
+    /** Whether the caller has stopped waiting. */
     boolean isOver() {
         return answer.isDone();
     }
 
-    /** What is to be written for it. The outcome is told when that and all before it is written. */
+    /**
+     * Returns the entries to write. The outcome is reported when they and all earlier entries are
+     * written.
+     */
     List<RegistryEntry> decide(RegistryImage image, long nowMs) {
         try {
             Decision<T> decision = StableIds.decide(change, image, nowMs);

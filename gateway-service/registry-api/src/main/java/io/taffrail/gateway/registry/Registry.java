@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's schemas, at one gateway. Each gateway has all of them in memory, and each may
- * write. Any thread; those that wait should be virtual.
+ * The schema registry on one gateway. Each gateway has all schemas in memory, and any gateway may
+ * write. Thread-safe; blocking methods should be called on virtual threads.
  */
 public final class Registry implements AutoCloseable {
 
@@ -46,7 +46,7 @@ public final class Registry implements AutoCloseable {
     private volatile RegistryImage image = RegistryImage.EMPTY;
     private volatile boolean isRead;
 
-    /** The topic whose log is read; on the loop. */
+    /** The topic whose log is being read. Confined to the loop. */
     private @Nullable UUID topicId;
 
     private boolean isKnown;
@@ -54,7 +54,7 @@ public final class Registry implements AutoCloseable {
     private boolean isRecordingPins;
 
     /**
-     * @param marks gives bytes that no other write of any gateway has
+     * @param marks supplies a value that is unique across all writes of all gateways
      */
     public Registry(
             ClusterMetadata metadata,
@@ -98,7 +98,7 @@ public final class Registry implements AutoCloseable {
         writes.goOn();
     }
 
-    /** Writes one version at a time, so that no batch is too large. On the loop. */
+    /** Writes one version at a time, so that no batch is too large. Runs on the loop. */
     private void recordPins() {
         if (isRecordingPins
                 || !isRead
@@ -127,16 +127,15 @@ public final class Registry implements AutoCloseable {
         writes.submit(new PendingChange<>(first, outcome));
     }
 
-    /** What is registered, as far as this gateway has read. */
+    /** The registry state that this gateway has read so far. */
     public RegistryImage image() {
         return image;
     }
 
     /**
-     * Everything that was registered before the call, at any gateway. When the log cannot be read
-     * now, it is what was read before.
-     *
-     * @throws Refusal when nothing has been read yet
+     * Returns everything that was registered before the call, through any gateway. If the log is
+     * unavailable, returns the state that was last read.
+     * @throws Refusal if the log has never been read
      */
     public RegistryImage current() {
         var reached = new CompletableFuture<RegistryImage>();
@@ -156,7 +155,7 @@ public final class Registry implements AutoCloseable {
         return image;
     }
 
-    /** The image as soon as the log has been read once; afterwards without any wait. */
+    /** Returns the image. Blocks only until the log has been read once. */
     public RegistryImage known() {
         return isRead ? image : current();
     }
@@ -174,15 +173,14 @@ public final class Registry implements AutoCloseable {
         return SubjectTopics.of(known(), metadata.image(), subject, mayBeShared, added);
     }
 
-    /** What a change would return now. Nothing is written. */
+    /** Returns the result that a change would have now, without writing anything. */
     public <T> T validate(RegistryImage current, Change<T> change) {
         return StableIds.decide(change, current, clock.nowMs()).answer();
     }
 
     /**
-     * Decides a change, and waits until it is replicated.
-     *
-     * @throws Refusal when it is refused, or its outcome is not known
+     * Applies a change, and waits until it is replicated.
+     * @throws Refusal if it is rejected, or its outcome is unknown
      */
     public <T> T change(Change<T> change) {
         var answer = new CompletableFuture<Outcome<T>>();
@@ -204,7 +202,7 @@ public final class Registry implements AutoCloseable {
         };
     }
 
-    /** Without a topic, the changes are decided once there is one. */
+    /** If the topic does not exist, the changes are decided after it is created. */
     private void createIfNeeded() {
         if (!isKnown || log.isThere() || isCreating) {
             return;

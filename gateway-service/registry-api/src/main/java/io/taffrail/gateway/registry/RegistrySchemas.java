@@ -2,7 +2,7 @@ package io.taffrail.gateway.registry;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.schema.KnownSchemas;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.Affinity;
 import io.taffrail.schema.RecordName;
 import io.taffrail.schema.RegisteredSchema;
@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry for the doors, which need it for every record: what they ask often is remembered.
+ * The registry as used by the record APIs. They need it for every record, so frequent lookups are
+ * cached.
  */
 public final class RegistrySchemas implements KnownSchemas {
 
@@ -63,7 +64,7 @@ public final class RegistrySchemas implements KnownSchemas {
 
     private record Use(String topic, boolean isKey, int id) {}
 
-    /** The image in which an id was looked for in vain. */
+    /** The last image in which a lookup read the log to its end to find a missing id. */
     private volatile @Nullable RegistryImage searched;
 
     public RegistrySchemas(Registry registry, Parsing parsing) {
@@ -130,7 +131,7 @@ public final class RegistrySchemas implements KnownSchemas {
     @Override
     public boolean isOf(String subject, int id) {
         try {
-            // A version that is not there may have been registered just now.
+            // A missing version may have just been registered.
             return isOf(registry.known(), subject, id) || isOf(registry.current(), subject, id);
         } catch (Refusal e) {
             return true;
@@ -191,9 +192,9 @@ public final class RegistrySchemas implements KnownSchemas {
     }
 
     /**
-     * Each context has its own ids, so an id can mean several schemas. The topic's own subject
-     * decides, then its alias, then the closest subject. If two other contexts are equally close,
-     * none does.
+     * Each context has its own ids, so an id can refer to several schemas. The topic's own subject
+     * takes precedence, then its alias, then the closest subject. If two other contexts are equally
+     * close, there is no result.
      */
     private Optional<RelatedSchema> closest(RegistryImage image, Use use) {
         String own = Affinity.subject(use.topic(), use.isKey());
@@ -245,7 +246,10 @@ public final class RegistrySchemas implements KnownSchemas {
         return target;
     }
 
-    /** Reads the log to its end at most once per image, since many bytes only look like an id. */
+    /**
+     * Reads the log to its end at most once per image, because many byte sequences only resemble an
+     * id.
+     */
     private <T> @Nullable T find(
             Function<RegistryImage, @Nullable T> lookup, Predicate<@Nullable T> isFound) {
         try {
@@ -284,7 +288,10 @@ public final class RegistrySchemas implements KnownSchemas {
         });
     }
 
-    /** The caller's permission is for this subject, so its alias gets no new version. */
+    /**
+     * The caller is authorized only for this subject, so the target of an alias gets no new
+     * version.
+     */
     private Change<RegisteredSchema> registration(String subject, SchemaType type, String text) {
         return (image, nowMs) -> {
             String target = image.resolve(subject);
@@ -332,8 +339,8 @@ public final class RegistrySchemas implements KnownSchemas {
             int hundreds = 500_00;
             return Answer.refused(
                     refusal.code() >= hundreds
-                            ? Rejection.LEADER_NOT_AVAILABLE
-                            : Rejection.INVALID_RECORD,
+                            ? ErrorCode.LEADER_NOT_AVAILABLE
+                            : ErrorCode.INVALID_RECORD,
                     String.valueOf(refusal.getMessage()));
         }
     }

@@ -7,16 +7,16 @@ import io.taffrail.gateway.link.ClusterAdmin.NewTopic;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeRole;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The topic that keeps the registry. The first schema brings it into being. */
+/** The topic that stores the registry. It is created when the first schema is registered. */
 final class RegistryTopic {
 
-    /** As Confluent's registry names it, so that one can take over the other's. */
+    /** The name that Confluent's registry uses, so that either can take over the other's topic. */
     static final String NAME = "_schemas";
 
     static final TopicPartition PARTITION = new TopicPartition(NAME, 0);
@@ -31,7 +31,10 @@ final class RegistryTopic {
         this.admin = admin;
     }
 
-    /** Asks the controller for it, with as many replicas as brokers allow. On the loop. */
+    /**
+     * Requests the topic from the controller, with as many replicas as the brokers allow. Runs on
+     * the loop.
+     */
     void create(MetadataImage image) {
         if (isAsking) {
             return;
@@ -52,19 +55,19 @@ final class RegistryTopic {
                 .thenAccept(answer -> {
                     obstacle =
                             answer instanceof Answer.Refused<Done>(Rejected why)
-                                            && why.reason() != Rejection.TOPIC_ALREADY_EXISTS
+                                            && why.reason() != ErrorCode.TOPIC_ALREADY_EXISTS
                                     ? why
                                     : null;
                     isAsking = false;
                 });
     }
 
-    /** Why there is none yet, if the controller has said why. */
+    /** The controller's reason for rejecting the creation, if any. */
     @Nullable Rejected obstacle() {
         return obstacle;
     }
 
-    /** The next change may find that it is gone. */
+    /** Clears the error, so that the next change retries the creation. */
     void forgetObstacle() {
         obstacle = null;
     }

@@ -3,7 +3,7 @@ package io.taffrail.gateway.registry;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.kernel.runtime.Loop;
@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Appends what changes decide. All that wait are decided in turn, and written as one batch under
- * the condition that the log still ends where the image does. When another gateway was faster, they
- * are decided again. So no leader among gateways is needed. Lives on the loop.
+ * Appends the entries of changes. All queued changes are decided in order, and written as one batch
+ * on the condition that the log still ends at the image's position. If another gateway wrote first,
+ * they are decided again, so the gateways need no leader. Confined to the loop.
  */
 final class RegistryWrites {
 
@@ -45,14 +45,13 @@ final class RegistryWrites {
 
     private boolean isAtWork;
 
-    /** How many changes the next batch may have; one after a batch that was too large. */
+    /** The maximum number of changes in the next batch; 1 after a batch that was too large. */
     private int changesMax = Integer.MAX_VALUE;
 
     /**
-     * A batch on its way.
-     *
-     * @param at the offset that it gets, or none
-     * @param mark tells it from what other gateways write there
+     * A batch in flight.
+     * @param at the only offset at which it can be appended
+     * @param mark distinguishes it from the batches of other gateways at that offset
      */
     private record Batch(
             long at,
@@ -62,7 +61,7 @@ final class RegistryWrites {
             List<PendingChange<?>> changes) {}
 
     /**
-     * @param marks gives bytes that no other write has
+     * @param marks supplies a value that is unique to each write
      */
     RegistryWrites(
             SchemaLog log,
@@ -84,7 +83,7 @@ final class RegistryWrites {
         goOn();
     }
 
-    /** Begins with the next batch, unless one is under way or there is no log. */
+    /** Starts the next batch, unless one is in flight or there is no log. */
     void goOn() {
         if (!isAtWork && log.isThere() && !waiting.isEmpty()) {
             isAtWork = true;
@@ -92,7 +91,9 @@ final class RegistryWrites {
         }
     }
 
-    /** Answers what needs no log, since there is none: look-ups that fail, and refusals. */
+    /**
+     * Completes the changes that write nothing and so need no log: failed lookups and rejections.
+     */
     void answerWithoutLog() {
         waiting.removeIf(change -> {
             boolean isAnswered = change.decide(RegistryImage.EMPTY, clock.nowMs()).isEmpty();
@@ -107,7 +108,7 @@ final class RegistryWrites {
         return waiting.isEmpty();
     }
 
-    /** Refuses what waits, for example because the topic cannot be made. */
+    /** Rejects all queued changes, for example because the topic cannot be created. */
     void refuseAll(Refusal why) {
         waiting.forEach(change -> change.refuse(why));
         waiting.clear();
@@ -166,7 +167,7 @@ final class RegistryWrites {
             case Answer.Given<AppendOutcome>(AppendOutcome.Appended _) -> written(batch);
             case Answer.Given<AppendOutcome>(AppendOutcome.Changed _) -> lookAgain(batch, attempt);
             case Answer.Given<AppendOutcome>(AppendOutcome.LookAgain()) -> {
-                // The log ends before what this gateway has read.
+                // The log ends before the position that this gateway has read.
                 log.begin();
                 decideAgain(batch);
             }
@@ -182,13 +183,15 @@ final class RegistryWrites {
         finish(batch.changes);
     }
 
-    /** Something came behind the offset: this batch by an earlier attempt, or another one. */
+    /**
+     * The log has records at the offset: either an earlier attempt of this batch, or another batch.
+     */
     private void lookAgain(Batch batch, int attempt) {
         current.whenCurrent(() -> {
             if (log.isMarkFound()) {
                 written(batch);
             } else if (log.position() == batch.at) {
-                // What is there is not on all replicas yet, and may still be lost.
+                // Those records are not on all replicas yet, and may still be lost.
                 sendLater(batch, attempt);
             } else {
                 decideAgain(batch);
@@ -203,8 +206,8 @@ final class RegistryWrites {
 
     private void refused(Batch batch, int attempt, Rejected why) {
         boolean isTooLarge =
-                why.reason() == Rejection.MESSAGE_TOO_LARGE
-                        || why.reason() == Rejection.RECORD_LIST_TOO_LARGE;
+                why.reason() == ErrorCode.MESSAGE_TOO_LARGE
+                        || why.reason() == ErrorCode.RECORD_LIST_TOO_LARGE;
         if (isTooLarge && batch.changes.size() > 1) {
             changesMax = 1;
             decideAgain(batch);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the committed records of the registry's topic. Lives on the loop. */
+/** Follows the committed records of the registry's topic. Confined to the loop. */
 final class SchemaLog implements LogFollower.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaLog.class);
@@ -46,7 +46,7 @@ final class SchemaLog implements LogFollower.Listener {
     private record Waiting(long offset, Runnable task) {}
 
     /**
-     * @param onImage gets each new image, on the loop
+     * @param onImage receives each new image, on the loop
      */
     SchemaLog(
             PartitionReader reader,
@@ -60,12 +60,12 @@ final class SchemaLog implements LogFollower.Listener {
         this.log = new LogFollower(this.reader, loop, partition);
     }
 
-    /** What is to be done whenever the log is read from its start. */
+    /** Sets the task that runs whenever the log is read from its start. */
     void onBegin(Runnable task) {
         onBegin = task;
     }
 
-    /** Reads the log from its start, and then what comes. */
+    /** Reads the log from its start, and then follows it. */
     void begin() {
         forget();
         isThere = true;
@@ -78,14 +78,14 @@ final class SchemaLog implements LogFollower.Listener {
         onBegin.run();
     }
 
-    /** There is no such topic, and so nothing is registered. */
+    /** The topic does not exist, so nothing is registered. */
     void stop() {
         forget();
         isThere = false;
         onBegin.run();
     }
 
-    /** Whether there is a log to read. */
+    /** Whether the log exists. */
     boolean isThere() {
         return isThere;
     }
@@ -102,7 +102,7 @@ final class SchemaLog implements LogFollower.Listener {
         return image;
     }
 
-    /** The offset behind all that is in the image. */
+    /** The offset after the last record in the image. */
     long position() {
         return log.position();
     }
@@ -116,12 +116,12 @@ final class SchemaLog implements LogFollower.Listener {
         }
     }
 
-    /** Asks where the committed records end, until the leader says it. */
+    /** Requests the end offset of the committed records, and retries until the leader responds. */
     void askEnd(Consumer<Long> onEnd) {
         log.findOffset(PartitionReader.LATEST, onEnd::accept);
     }
 
-    /** Looks out for a record with that mark in what is read from now on. */
+    /** Watches for a record with the mark among the records read from now on. */
     void seek(byte[] mark) {
         soughtMark = mark;
         isMarkFound = false;
@@ -131,7 +131,10 @@ final class SchemaLog implements LogFollower.Listener {
         return isMarkFound;
     }
 
-    /** Takes over what this gateway has written at the position, before it is read. */
+    /**
+     * Applies the entries that this gateway has written at the current position, without reading
+     * them back.
+     */
     void take(List<RegistryEntry> written) {
         written.forEach(entry -> image = image.evolve(entry));
         log.seek(log.position() + written.size());

@@ -1,6 +1,7 @@
 /**
- * The registry as one gateway has it: follows the log of the registry's topic, and appends to it
- * what the rules decide. Its state belongs to one loop; images of it go to any thread.
+ * The schema registry on one gateway. It follows the log of the registry's topic, and appends the
+ * entries that the rules produce. Its state is confined to one loop, and images of it may be read
+ * on any thread.
  */
 @NullMarked
 package io.taffrail.gateway.registry;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.MemoryCluster;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.FeatureLevelChanged;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.schema.Reference;
@@ -199,7 +199,7 @@ class RegistryTest {
 
     @Test
     void aLogThatCannotBeReadIsReadAgain() {
-        cluster.refuseNextFetches(Rejection.NOT_LEADER_OR_FOLLOWER, Rejection.NETWORK_EXCEPTION);
+        cluster.refuseNextFetches(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NETWORK_EXCEPTION);
         register(one, "orders-value", "\"int\"");
 
         assertThat(other.registry().current().hasSubject("orders-value")).isTrue();

@@ -74,7 +74,8 @@ record CellValues(Numbers numbers, Dates dates) {
     }
 
     /**
-     * In a union with text, only a cell that reads the same as JSON is not text: 7, but not 007.
+     * In a union with text, a cell is not text only if it is unchanged as a JSON value: 7, but not
+     * 007.
      */
     private static boolean isPlainValue(Set<Kind> kinds, String cell) {
         return (kinds.contains(Kind.INTEGER) && PLAIN_INTEGER.matcher(cell).matches())

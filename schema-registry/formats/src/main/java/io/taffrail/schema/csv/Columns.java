@@ -25,7 +25,7 @@ final class Columns {
     private final @Nullable Field key;
     private final CellValues values;
 
-    /** Whether a space follows each separator, and so is no part of the cells. */
+    /** Whether a space follows each separator, and is therefore not part of the cells. */
     private final boolean isSpaced;
 
     /**

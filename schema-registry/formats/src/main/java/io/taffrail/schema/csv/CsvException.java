@@ -23,7 +23,7 @@ public final class CsvException extends RuntimeException {
         return isSchemaViolation;
     }
 
-    /** A cell in a message: quoted, short and on one line. */
+    /** Formats a cell for a message: quoted, shortened and on one line. */
     static String show(String cell) {
         String start =
                 cell.length() > SHOWN_CHARS_MAX ? cell.substring(0, SHOWN_CHARS_MAX) + "…" : cell;

@@ -8,9 +8,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user specifies about a CSV file. A null option is detected, or reported as ambiguous.
- *
- * @param headerLine from 1
+ * The user's options for a CSV file. A null option is detected, or reported as ambiguous.
+ * @param headerLine one-based
  * @param dateOrder {@code dmy} or {@code mdy}
  * @param padsRows whether a row may have fewer cells than the header
  * @param spelling how the user writes an option, as a flag or as a query parameter

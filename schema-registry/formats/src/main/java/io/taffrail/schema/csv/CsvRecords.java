@@ -36,10 +36,9 @@ public final class CsvRecords {
 
     /**
      * The topic that receives the records.
-     *
      * @param keys null if keys have no schema
      * @param values null if values have no schema
-     * @param rowCharsMax limits the memory that an unclosed quote can take
+     * @param rowCharsMax limits the memory that an unclosed quote can consume
      */
     public record Target(
             @Nullable ParsedSchema keys, @Nullable ParsedSchema values, int rowCharsMax) {}

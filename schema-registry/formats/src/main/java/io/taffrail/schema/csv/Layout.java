@@ -10,12 +10,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The separator and the header of a file, detected from its start. Where the evidence is weak, the
- * first row is the header, so that a wrong guess fails on the rows instead of dropping some.
- *
+ * The separator and the header of a file, detected from its start. If the evidence is weak, the
+ * first row is the header, so that a wrong guess causes an error instead of dropping rows.
  * @param header null if no row can be parsed
  * @param titles the rows above the header
- * @param rows those below the header, as far as the sample has them
+ * @param rows the rows of the sample below the header
  */
 record Layout(char separator, @Nullable Row header, List<Row> titles, List<Row> rows) {
     private static final String SEPARATORS = "\t,;|";
@@ -66,7 +65,7 @@ record Layout(char separator, @Nullable Row header, List<Row> titles, List<Row> 
         return best;
     }
 
-    /** No separator divides the header. One that divides other rows makes them fail. */
+    /** No separator splits the header. A separator that splits other rows makes them fail. */
     private Layout singleColumn(List<Layout> layouts, Predicate<String> isKnown) {
         if (splitRowCount() > 0 && knownCount(header, isKnown) == 0) {
             return this;
@@ -145,7 +144,10 @@ record Layout(char separator, @Nullable Row header, List<Row> titles, List<Row> 
         return row == null ? 0 : row.cells().stream().filter(isKnown).count();
     }
 
-    /** How many rows, including the header, have the header's columns, if it has more than one. */
+    /**
+     * The number of rows, including the header, that are as wide as the header; 0 for a single
+     * column.
+     */
     private long regularRowCount() {
         int width = header == null ? 0 : header.width();
         return width < 2 ? 0 : 1 + rows.stream().filter(row -> row.width() == width).count();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Splits a text into rows with FastCSV, and limits their size. */
 final class Rows {
-    /** As many as a spreadsheet has. */
+    /** The column limit of a spreadsheet. */
     private static final int COLUMNS_MAX = 16_384;
 
     /** DOS tools end a file with Ctrl-Z. */

@@ -11,7 +11,7 @@ import tools.jackson.core.JsonParser.NumberType;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.io.SerializedString;
 
-/** Avro's types that have no parts. */
+/** Avro's non-container types. */
 final class AvroBasicTypes {
 
     private AvroBasicTypes() {}
@@ -70,7 +70,7 @@ final class AvroBasicTypes {
         }
     }
 
-    /** An int or a long: they differ in their bounds alone. */
+    /** An int or a long. They differ only in their range. */
     static final class Whole extends AvroType {
 
         private final boolean isInt;
@@ -119,7 +119,7 @@ final class AvroBasicTypes {
     /** A float or a double. */
     static final class Fraction extends AvroType {
 
-        /** What JSON has no numbers for; Avro's own encoders write them in this way. */
+        /** Values that JSON numbers cannot represent, written as Avro's own encoders write them. */
         private static final Map<String, Double> NAMED =
                 Map.of(
                         "NaN", Double.NaN,
@@ -141,7 +141,7 @@ final class AvroBasicTypes {
             if (named == null && !isNumber(json)) {
                 throw Unfit.at(json, expected());
             }
-            // A float is parsed directly, since rounding twice can give its neighbour.
+            // A float is parsed directly, because rounding twice can give an adjacent value.
             double value =
                     named != null ? named : isFloat ? json.getFloatValue() : json.getDoubleValue();
             if (named == null && Double.isInfinite(value)) {
@@ -210,7 +210,7 @@ final class AvroBasicTypes {
         }
     }
 
-    /** Bytes or a fixed number of them: a string in JSON, with a character for each byte. */
+    /** Bytes or fixed. In JSON, a string with one character per byte. */
     static final class Octets extends AvroType {
 
         static final int ANY = -1;
@@ -218,7 +218,7 @@ final class AvroBasicTypes {
         private final int length;
 
         /**
-         * @param length or {@link #ANY}
+         * @param length the fixed size, or {@link #ANY}
          */
         Octets(int length) {
             this.length = length;

@@ -21,8 +21,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.io.SerializedString;
 
 /**
- * Records of an Avro schema. The schema is compiled once into a tree of types; a record then goes
- * through it from one form to the other without a tree of its own.
+ * The codec of an Avro schema. The schema is compiled once into a tree of types, which converts a
+ * record between JSON and Avro without building an intermediate tree.
  */
 final class AvroCodec implements RecordCodec {
 
@@ -131,7 +131,7 @@ final class AvroCodec implements RecordCodec {
         }
     }
 
-    /** Makes the types of one schema, each record once. */
+    /** Compiles the types of one schema, each record type once. */
     private static final class Compiler {
 
         private static final GenericData WITHOUT_CONVERSIONS = new GenericData();
@@ -204,7 +204,7 @@ final class AvroCodec implements RecordCodec {
             return made;
         }
 
-        /** The default; without one null, where the field may be null. */
+        /** The encoded default, or the encoded null for a nullable field without a default. */
         private static byte @Nullable [] whenMissing(Schema.Field field) {
             boolean isNullable = !field.hasDefaultValue() && field.schema().isNullable();
             if (!field.hasDefaultValue() && !isNullable) {
@@ -218,7 +218,7 @@ final class AvroCodec implements RecordCodec {
                 encoder.flush();
                 return bytes.toByteArray();
             } catch (RuntimeException | IOException | StackOverflowError e) {
-                // Older registries accepted defaults that their types do not have.
+                // Older registries accepted defaults that do not match their types.
                 return null;
             }
         }

@@ -69,7 +69,7 @@ final class AvroCollections {
         }
     }
 
-    /** A map: an object with any names. */
+    /** A map: an object with arbitrary keys. */
     static final class Entries extends AvroType.Membered {
 
         private final AvroType type;

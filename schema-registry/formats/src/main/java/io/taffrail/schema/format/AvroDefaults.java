@@ -5,8 +5,8 @@ import java.util.Map;
 import org.apache.avro.Schema;
 
 /**
- * Counts the values that defaults stand for. A record whose fields are records by default, and so
- * on, has twice as many with each level: a short schema can stand for more than any memory holds.
+ * Counts the values that defaults expand to. With nested record defaults, the count can double at
+ * each level, so a short schema can expand beyond any memory.
  */
 final class AvroDefaults {
 
@@ -47,7 +47,7 @@ final class AvroDefaults {
         if (known != null) {
             return known;
         }
-        // A record that is its own default has no end; one that only refers to itself has one.
+        // A record that is its own default is infinite, but one that only refers to itself is not.
         values.put(schema.getFullName(), 1L);
         long all = 1;
         for (Schema.Field field : schema.getFields()) {

@@ -7,12 +7,14 @@ import java.util.Arrays;
 import org.apache.avro.io.BinaryData;
 import tools.jackson.core.JsonGenerator;
 
-/** The bytes of one record while they are read. Each length is checked before it is believed. */
+/** Reads the bytes of one record. Every length is validated before it is used. */
 final class AvroInput {
 
     static final String SAME_SCHEMA = "bytes written with this schema";
 
-    /** Items without a single byte, such as null, of which a few bytes can announce any number. */
+    /**
+     * Limits zero-length items such as null, because a few bytes can declare any number of them.
+     */
     private static final int EMPTY_ITEMS_MAX = 10_000;
 
     private static final int VARINT_BYTES_MAX = 10;
@@ -47,7 +49,7 @@ final class AvroInput {
         }
     }
 
-    /** All that is left, with its length before it. */
+    /** The remaining bytes, prefixed with their length. */
     AvroInput withLength() throws Unfit {
         byte[] left = readFixed(end - at);
         byte[] all = new byte[left.length + VARINT_BYTES_MAX];
@@ -75,7 +77,7 @@ final class AvroInput {
         throw new Unfit("a number of more than 10 bytes", SAME_SCHEMA);
     }
 
-    /** A number from 0 to below the count. */
+    /** Reads an index from 0 to the count, exclusive. */
     int readIndex(int count, String of) throws Unfit {
         long index = readLong();
         if (index < 0 || index >= count) {
@@ -117,7 +119,7 @@ final class AvroInput {
         if (isAscii(start, length)) {
             json.writeUTF8String(bytes, start, length);
         } else {
-            // What is not UTF-8 must not get into JSON.
+            // Invalid UTF-8 must not reach the JSON.
             json.writeString(new String(bytes, start, length, StandardCharsets.UTF_8));
         }
     }
@@ -149,7 +151,7 @@ final class AvroInput {
         return start;
     }
 
-    /** How many items follow until the next such number; 0 at the end. */
+    /** The item count of the next block; 0 at the end. */
     long readItems() throws Unfit {
         long items = readLong();
         if (items >= 0) {
@@ -162,7 +164,7 @@ final class AvroInput {
         return -items;
     }
 
-    /** Counts an item that began at that position, if it has no bytes. */
+    /** Counts the item that started at the position if it is zero-length. */
     void haveReadItem(int start) throws Unfit {
         if (at == start && ++emptyItems > EMPTY_ITEMS_MAX) {
             throw new Unfit("over " + EMPTY_ITEMS_MAX + " items without bytes", SAME_SCHEMA);

@@ -20,18 +20,18 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** Avro's logical types that people write otherwise than the type beneath. */
+/** Avro logical types whose JSON form differs from that of the underlying type. */
 final class AvroLogicalTypes {
 
-    /** Longer numbers take longer than their length. */
+    /** Processing time grows faster than linearly with the number of digits. */
     private static final int DIGITS_MAX = 1_000;
 
     private AvroLogicalTypes() {}
 
-    /** A date or a time: a number, and in JSON also a text. */
+    /** A date or a time. It is stored as a number, and JSON may also give it as text. */
     static final class Time extends AvroType {
 
-        /** Reads a text as the number that stands for it. */
+        /** Parses a text into the stored number. */
         private interface Reading {
             long parse(String text);
         }
@@ -48,7 +48,7 @@ final class AvroLogicalTypes {
             this.example = example;
         }
 
-        /** Null when that name is none of a date or time. */
+        /** Null if the name is not that of a date or time type. */
         static @Nullable Time of(String name) {
             String fraction =
                     name.endsWith("millis")
@@ -142,7 +142,7 @@ final class AvroLogicalTypes {
         }
     }
 
-    /** A decimal number: its digits as an integer in bytes; the scale is in the schema. */
+    /** A decimal. The unscaled value is stored as bytes, and the scale is in the schema. */
     static final class Decimal extends AvroType {
 
         private static final Pattern FRACTION =
@@ -155,8 +155,8 @@ final class AvroLogicalTypes {
         private final boolean isTagged;
 
         /**
-         * @param length of the bytes, or {@link AvroBasicTypes.Octets#ANY}
-         * @param isTagged whether a string is the bytes, as in Avro's JSON encoding
+         * @param length the size in bytes, or {@link AvroBasicTypes.Octets#ANY}
+         * @param isTagged whether a string represents the bytes, as in Avro's JSON encoding
          */
         Decimal(int precision, int scale, int length, boolean isTagged) {
             this.isTagged = isTagged;
@@ -199,10 +199,11 @@ final class AvroLogicalTypes {
                     && unscaled(ofBytes(json.getString())) != null;
         }
 
-        /** The number without its point, or null when there is none that fits. */
+        /** The unscaled value, or null if the value does not fit the type. */
         private @Nullable BigInteger digits(JsonParser json) {
             return switch (json.currentToken()) {
-                // The parser would cache its decimal, and a double branch lose -0.0.
+                // Otherwise the parser would cache its decimal, and a double branch would lose
+                // -0.0.
                 case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> unscaled(parse(json.getString()));
                 case VALUE_STRING -> digits(json.getString());
                 default -> null;
@@ -219,7 +220,7 @@ final class AvroLogicalTypes {
             if (value == null || value.signum() == 0) {
                 return value == null ? null : BigInteger.ZERO;
             }
-            // Before it gets its scale: 1e999999999 would get as many digits.
+            // Check before scaling, which would expand 1e999999999 to that many digits.
             BigDecimal shortest = value.stripTrailingZeros();
             boolean isFitting =
                     shortest.scale() <= scale

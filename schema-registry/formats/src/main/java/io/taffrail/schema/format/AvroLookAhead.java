@@ -28,7 +28,7 @@ final class AvroLookAhead {
                 ObjectReadContext.empty(), json, from + skipped, to - from - skipped);
     }
 
-    /** The passes of nested unions add up, so they share one limit. */
+    /** Nested unions each make their own passes, so they share one limit. */
     void count(JsonParser finished) throws Unfit {
         bytesLeft -= finished.currentLocation().getByteOffset();
         if (bytesLeft < 0) {

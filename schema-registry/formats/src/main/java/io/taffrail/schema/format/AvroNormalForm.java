@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An Avro schema with its members, aliases and properties in one order. Avro's own canonical form
- * would also lose defaults, aliases and documentation.
+ * Normalizes the order of an Avro schema's JSON fields, aliases and properties. Avro's own
+ * canonical form would also drop defaults, aliases and documentation.
  */
 final class AvroNormalForm {
 
@@ -22,22 +22,22 @@ final class AvroNormalForm {
                     "null", "boolean", "int", "long", "float", "double", "bytes", "string",
                     "record", "error", "enum", "array", "map", "fixed");
 
-    /** An object that begins with the name of a type, or has one as its type's type. */
+    /** Matches an object whose first field is a {@code type} that refers to a named type. */
     private static final Pattern WRAPPED_NAME =
             Pattern.compile("\\{\\s*\"type\"\\s*:\\s*\"(?!(" + String.join("|", TYPES) + ")\")");
 
     private AvroNormalForm() {}
 
     /**
-     * @param text as Avro itself prints it, so that names and numbers have one form already
+     * @param text the schema as Avro prints it, so that names and numbers are already normalized
      */
     static String of(String text) {
         return type(JsonTrees.MAPPER.readTree(text)).toString();
     }
 
     /**
-     * With the name alone where an object has nothing else to say, as in {@code {"type": "Money"}}.
-     * Avro took that until version 1.11, and schemas have it.
+     * Replaces an object that only refers to a named type, such as {@code {"type": "Money"}}, with
+     * the name. Avro accepted that form until version 1.11, and existing schemas use it.
      */
     static String withBareNames(String text) {
         if (!WRAPPED_NAME.matcher(text).find()) {
@@ -46,7 +46,7 @@ final class AvroNormalForm {
         try {
             return bare(JsonTrees.MAPPER.readTree(text)).toString();
         } catch (JacksonException e) {
-            // Avro's parser says what is wrong, or takes it: comments, for example.
+            // Avro's parser reports the error, or accepts the text, for example if it has comments.
             return text;
         }
     }
@@ -82,7 +82,7 @@ final class AvroNormalForm {
         return type instanceof ObjectNode object ? definition(object) : type;
     }
 
-    /** Of a type or a field: what defines types stays in its order, the rest is sorted. */
+    /** Normalizes a type or a field. Type definitions keep their order, and the rest is sorted. */
     private static JsonNode definition(ObjectNode definition) {
         ObjectNode sorted = JsonTrees.MAPPER.createObjectNode();
         for (String name : new TreeSet<>(definition.propertyNames())) {

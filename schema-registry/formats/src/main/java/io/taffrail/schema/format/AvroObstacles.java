@@ -5,7 +5,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaCompatibility.Incompatibility;
 
-/** Says in words why one Avro schema does not read what another one has written. */
+/** Describes why one Avro schema cannot read data written with another. */
 final class AvroObstacles {
 
     private AvroObstacles() {}
@@ -58,7 +58,7 @@ final class AvroObstacles {
                 : schema.getFullName();
     }
 
-    /** The type of the writer's union that is meant; the end of the location has its number. */
+    /** The affected branch of the writer's union. The location ends with its index. */
     private static Schema branch(Schema writer, String location) {
         String last = location.substring(location.lastIndexOf('/') + 1);
         boolean isOfUnion = writer.getType() == Schema.Type.UNION && isNumber(last);
@@ -69,7 +69,7 @@ final class AvroObstacles {
         return !part.isEmpty() && part.chars().allMatch(Character::isDigit);
     }
 
-    /** The field's names from the record down, and the place in the schema's JSON. */
+    /** The field's path from the root record, and its location in the schema's JSON. */
     private static String place(Schema reader, String location) {
         StringBuilder path = new StringBuilder();
         Schema at = reader;
@@ -100,7 +100,7 @@ final class AvroObstacles {
                     path.append("{}");
                 }
                 default -> {
-                    // Names no other type.
+                    // This segment does not select another type.
                 }
             }
         }

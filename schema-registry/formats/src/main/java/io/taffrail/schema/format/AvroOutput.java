@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 
 /**
- * The bytes of one record while they are written. Its size is limited, since defaults can make much
- * of little.
+ * Writes the bytes of one record. The size is limited, because defaults can greatly expand a small
+ * input.
  */
 final class AvroOutput {
 
@@ -38,7 +38,7 @@ final class AvroOutput {
         return size;
     }
 
-    /** The bytes from there on, which are taken back. */
+    /** Removes and returns the bytes from the position on. */
     byte[] takeBack(int start) {
         byte[] taken = Arrays.copyOfRange(bytes, start, size);
         size = start;
@@ -64,7 +64,7 @@ final class AvroOutput {
         bytes[size++] = (byte) value;
     }
 
-    /** Also an int, which has the same bytes. */
+    /** Also writes an int, which has the same encoding. */
     void writeLong(long value) throws Unfit {
         reserve(VARINT_BYTES_MAX);
         size += BinaryData.encodeLong(value, bytes, size);
@@ -80,7 +80,7 @@ final class AvroOutput {
         size += BinaryData.encodeDouble(value, bytes, size);
     }
 
-    /** The text at which the parser stands, which is mostly ASCII. */
+    /** Writes the parser's current string, which is usually ASCII. */
     void writeText(JsonParser text) throws Unfit {
         char[] chars = text.getStringCharacters();
         int first = text.getStringOffset();
@@ -103,19 +103,19 @@ final class AvroOutput {
         writeBytes(Unfit.requireUnicode(text).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Preceded by their number. */
+    /** Writes the bytes with a length prefix. */
     void writeBytes(byte[] value) throws Unfit {
         writeLong(value.length);
         write(value, 0, value.length);
     }
 
-    /** Leaves room for a number of items, which {@link #endItems} fills in. */
+    /** Reserves space for an item count, which {@link #endItems} fills in. */
     int beginItems() throws Unfit {
         writeByte(0);
         return size - 1;
     }
 
-    /** All items in one block, as Avro's own writers have them. */
+    /** Writes all items as one block, as Avro's own writers do. */
     void endItems(int start, int items) throws Unfit {
         if (items == 0) {
             return;

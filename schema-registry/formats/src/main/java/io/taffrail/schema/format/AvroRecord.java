@@ -11,17 +11,16 @@ import tools.jackson.core.sym.PropertyNameMatcher;
 import tools.jackson.core.util.Named;
 
 /**
- * A record. Members are written in place while they come in the schema's order; from the first one
- * on that does not, they are put into order at the end.
+ * A record. Fields are written in place while they arrive in schema order. From the first field
+ * that is out of order, they are reordered at the end.
  */
 final class AvroRecord extends AvroType.Membered {
 
     /**
      * A field of the schema.
-     *
-     * @param whenMissing what is written when JSON lacks it, or null when it must not be missing
+     * @param whenMissing the bytes to write if the JSON omits the field, or null if it is required
      */
-    @SuppressWarnings("ArrayRecordComponent") // No two members are compared.
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Member(SerializedString name, AvroType type, byte @Nullable [] whenMissing) {}
 
     private final String name;
@@ -33,7 +32,7 @@ final class AvroRecord extends AvroType.Membered {
         this.name = name;
     }
 
-    /** Later than the record itself, since the types of its members may need it. */
+    /** Called after construction, because the types of the fields may refer to this record. */
     void define(List<Member> all) {
         members = all.toArray(Member[]::new);
         names = matcher(all.stream().map(member -> member.name().getValue()).toList());
@@ -113,13 +112,13 @@ final class AvroRecord extends AvroType.Membered {
                 .within(member);
     }
 
-    /** The members from the first one on that came too early, in the order in which they came. */
+    /** The fields from the first out-of-order field on, in arrival order. */
     private final class Unordered {
 
         private final int firstMember;
         private final int start;
 
-        /** Of each member, 0 for those that have not come. */
+        /** The start of each field, or 0 if it has not arrived. */
         private final int[] starts;
 
         private final int[] lengths;

@@ -25,9 +25,8 @@ final class AvroResolution {
 
     /**
      * Returns null if the reader cannot represent the data.
-     *
-     * @param data must be valid, because Avro allocates whatever length it declares
-     * @param from where the data starts, in the result too
+     * @param data must be valid, because Avro allocates any length that it declares
+     * @param from the start of the data, in both the input and the result
      */
     static byte @Nullable [] convert(Schema writer, Schema reader, byte[] data, int from) {
         try {

@@ -10,7 +10,7 @@ import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A schema in Avro's JSON. */
+/** A parsed Avro schema. */
 final class AvroSchema implements ParsedSchema {
 
     private final SchemaSource source;
@@ -25,7 +25,7 @@ final class AvroSchema implements ParsedSchema {
     }
 
     /**
-     * @param isNew whether names and defaults must be valid, and not only understood
+     * @param isNew whether names and defaults must be valid, rather than merely parseable
      */
     static AvroSchema parse(SchemaSource source, boolean isNew) throws InvalidSchema {
         try {
@@ -35,7 +35,7 @@ final class AvroSchema implements ParsedSchema {
         } catch (AvroRuntimeException e) {
             throw new InvalidSchema(explain(e));
         } catch (RuntimeException e) {
-            // Of members that have another type than Avro expects.
+            // Thrown for a field whose JSON type is not the one that Avro expects.
             throw new InvalidSchema("the schema is not a valid Avro schema: " + e.getMessage());
         }
     }
@@ -56,8 +56,8 @@ final class AvroSchema implements ParsedSchema {
         return new AvroSchema(source, schema, print(schema, references));
     }
 
-    /** With the names of the references in place of what they say. */
-    @SuppressWarnings("deprecation") // There is no other way to leave the references out.
+    /** Prints referenced types by name instead of inlining them. */
+    @SuppressWarnings("deprecation") // There is no other way to omit the references.
     private static String print(Schema schema, List<Schema> references) {
         return schema.toString(references, false);
     }

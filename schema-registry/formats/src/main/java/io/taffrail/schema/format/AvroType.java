@@ -3,42 +3,44 @@ package io.taffrail.schema.format;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 
-/** A type of an Avro schema, compiled: turns a value of JSON into Avro's bytes, and back. */
+/** A compiled type of an Avro schema. Converts a JSON value to Avro's binary encoding, and back. */
 abstract class AvroType {
 
-    /** What {@link #fit} says of a value that the type does not take. */
+    /** The result of {@link #fit} for a value that the type does not accept. */
     static final int NOT = 0;
 
-    /** Of one that the type takes, and that another type is rather meant for. */
+    /** The type accepts the value, but another type would be a better match. */
     static final int BARELY = 1;
 
-    /** Of one that the type was made for. */
+    /** The value is an exact match for the type. */
     static final int EXACTLY = 9;
 
-    /** Writes the value at which the parser stands, and leaves the parser at its last token. */
+    /** Writes the parser's current value, and leaves the parser at the value's last token. */
     abstract void write(JsonParser json, AvroOutput out) throws Unfit;
 
     abstract void read(AvroInput in, JsonGenerator json) throws Unfit;
 
     /**
-     * How well the value at which the parser stands fits, from {@link #NOT} to {@link #EXACTLY}; of
-     * an object or an array by its first token alone.
+     * How well the parser's current value matches, from {@link #NOT} to {@link #EXACTLY}. An object
+     * or an array is scored only by its first token.
      */
     abstract int fit(JsonParser json);
 
-    /** What to give, for messages. */
+    /** Describes the expected value, for error messages. */
     abstract String expected();
 
     /** A type that is an object in JSON. */
     abstract static class Membered extends AvroType {
 
-        /** The same as {@link #write}, from the first name or the end of the object. */
+        /**
+         * Like {@link #write}, but the parser is at the first field name or the end of the object.
+         */
         abstract void writeMembers(JsonParser json, AvroOutput out) throws Unfit;
 
-        /** How well a member fits: that name, and the value at which the parser stands. */
+        /** How well a field matches, given its name and the parser's current value. */
         abstract int fit(String name, JsonParser json);
 
-        /** How many members an object must have. */
+        /** The number of required fields. */
         abstract int required();
 
         abstract boolean isRequired(String name);

@@ -115,7 +115,7 @@ record AvroTypes(TypeDescription description) {
 
     /** A schema writes defaults in another form than the codec, so they pass through the codec. */
     private static String defaultJson(Schema.Field field) {
-        // As a whole record, bytes would be encoded without their length.
+        // Wrap the value in an array, because top-level bytes are encoded without their length.
         Schema list = Schema.createArray(field.schema());
         var data = new GenericData();
         try {

@@ -14,9 +14,9 @@ import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.sym.PropertyNameMatcher;
 
 /**
- * A union: a value of one of several types. JSON may name the type, as {@code {"string": "x"}}, or
- * have the value alone, which then takes the type that matches best. Plain output names the type
- * wherever that choice would not restore it.
+ * A union. JSON may name the branch, as in {@code {"string": "x"}}, or give only the value, which
+ * selects the best matching branch. Plain output names the branch wherever that selection would not
+ * restore it.
  */
 final class AvroUnion extends AvroType {
 
@@ -27,10 +27,10 @@ final class AvroUnion extends AvroType {
     private final PropertyNameMatcher tagNames;
     private final int nullType;
 
-    /** The one type beside null, or {@link #NONE} when there are several. */
+    /** The only non-null type, or {@link #NONE} if there are several. */
     private final int onlyType;
 
-    /** Those of {@link #types} that are objects in JSON. */
+    /** The indexes of the {@link #types} that are objects in JSON. */
     private final int[] objects;
 
     /** Whether output always names the type. */
@@ -99,7 +99,7 @@ final class AvroUnion extends AvroType {
         ((Membered) types[type]).writeMembers(json, out);
     }
 
-    /** Whether the first name of an object is that of a type, and not that of a member. */
+    /** Whether the first name in an object is a type name rather than a field name. */
     private boolean isTag(int tag, long start, AvroLookAhead again) throws Unfit {
         String name = tags[tag].getValue();
         if (Arrays.stream(objects).noneMatch(i -> mayHave(types[i], name))) {
@@ -121,7 +121,10 @@ final class AvroUnion extends AvroType {
         return !(type instanceof AvroRecord record) || record.has(member);
     }
 
-    /** Of several records and a map, by the names of the members and the kinds of their values. */
+    /**
+     * Chooses among several records and a map, by the names of the fields and the kinds of their
+     * values.
+     */
     private int bestObject(long start, AvroLookAhead again) throws Unfit {
         boolean[] isOut = new boolean[objects.length];
         int[] given = new int[objects.length];
@@ -168,7 +171,9 @@ final class AvroUnion extends AvroType {
         return best.getFirst();
     }
 
-    /** A record with exactly those fields comes before one that needs defaults, and a map last. */
+    /**
+     * Prefers a record with exactly those fields, then a record that needs defaults, then a map.
+     */
     private static int fitOfShape(Membered type, int fields) {
         if (type instanceof AvroRecord record) {
             return record.size() == fields ? EXACTLY : EXACTLY - 1;
@@ -191,7 +196,7 @@ final class AvroUnion extends AvroType {
         }
     }
 
-    /** Whether no value of that type can be mistaken for another type, or for a named one. */
+    /** Whether no value of the type can be mistaken for another type, or for a tagged value. */
     private boolean isEvident(int type) {
         if (!(types[type] instanceof Membered)) {
             return types[type] instanceof AvroCollections.Items
@@ -202,7 +207,7 @@ final class AvroUnion extends AvroType {
                 && record.size() != 1;
     }
 
-    /** Names the type unless the value alone would be encoded with it again. */
+    /** Names the type unless the bare value would be encoded with the same type. */
     private void readChecked(int type, AvroInput in, JsonGenerator json) throws Unfit {
         var scratch = JsonStreams.Output.forPart(json);
         try (JsonGenerator part = scratch.generator()) {
@@ -219,7 +224,7 @@ final class AvroUnion extends AvroType {
         }
     }
 
-    /** The type that {@link #write} gives an unnamed value, or {@link #NONE}. */
+    /** The type that {@link #write} selects for a bare value, or {@link #NONE}. */
     private int choice(byte[] value) {
         var again = new AvroLookAhead(value, 0, value.length);
         try (JsonParser json = again.at(0)) {

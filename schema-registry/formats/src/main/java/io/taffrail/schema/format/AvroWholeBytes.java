@@ -4,15 +4,15 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 
 /**
- * A record that is nothing but bytes. Confluent's serializer writes them as they are, without
- * Avro's length before them.
+ * A top-level bytes schema. Confluent's serializer writes such a record without Avro's length
+ * prefix.
  */
 final class AvroWholeBytes extends AvroType {
 
     private final AvroType type;
 
     /**
-     * @param type of the bytes, which has the length
+     * @param type the bytes type, which includes the length prefix
      */
     AvroWholeBytes(AvroType type) {
         this.type = type;

@@ -1,20 +1,20 @@
 package io.taffrail.schema.format;
 
-/** What one record may cost, so that a few bytes cannot ask for all memory or all stack. */
+/** Limits the cost of one record, so that a few bytes cannot exhaust the heap or the stack. */
 final class Bounds {
 
-    /** Records, arrays and maps within each other. */
+    /** The maximum nesting of records, arrays and maps. */
     static final int DEPTH_MAX = 200;
 
-    /** In JSON a union adds a level of its own to each. */
+    /** In JSON, a union can add one level to each. */
     static final int JSON_DEPTH_MAX = 2 * DEPTH_MAX + 10;
 
     static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
-    /** A record in its other form, which names and default values make longer. */
+    /** The maximum size of a converted record, which field names and defaults make larger. */
     static final int RESULT_BYTES_MAX = Math.clamp(HEAP_BYTES / 16, 16 << 20, 1 << 30);
 
-    /** A record as the objects of a library. */
+    /** The maximum size of a record as a library's object tree. */
     static final long TREE_BYTES_MAX = Math.max(HEAP_BYTES / 4, 32 << 20);
 
     private Bounds() {}

@@ -16,7 +16,10 @@ record ContainsCount(long min, long max) {
     private static final String MIN = "taffrail:minContains";
     private static final String MAX = "taffrail:maxContains";
 
-    /** The model keeps unknown keywords, but beside {@code contains} not always with the array. */
+    /**
+     * The model keeps unknown keywords, but next to {@code contains} it does not always attach them
+     * to the array schema.
+     */
     static void moveIntoContains(ObjectNode schema) {
         JsonNode contains = schema.get("contains");
         if (contains != null && (schema.has("minContains") || schema.has("maxContains"))) {

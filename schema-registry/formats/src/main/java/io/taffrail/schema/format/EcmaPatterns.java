@@ -8,7 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Translates the Unicode escapes of JavaScript, whose patterns JSON Schema uses, for Java. */
+/**
+ * Translates the Unicode escapes of JavaScript patterns, which JSON Schema uses, to Java's syntax.
+ */
 final class EcmaPatterns {
 
     /** The last alternative skips other escapes, such as that of a backslash. */

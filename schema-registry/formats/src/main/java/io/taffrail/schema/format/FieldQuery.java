@@ -12,14 +12,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reading of a search condition under a schema.
- *
- * @param path where the field is in the decoded JSON
+ * One interpretation of a search condition under a schema.
+ * @param path the field's path in the decoded JSON
  * @param operand a number in the field's unit, unless the kind is {@link Kind#TEXT}
  */
 public record FieldQuery(List<String> path, String operand, Kind kind) {
 
-    /** Unions within unions multiply the readings. */
+    /** Nested unions multiply the interpretations. */
     static final int COUNT_MAX = 256;
 
     /** How the field's JSON is compared. */
@@ -32,7 +31,7 @@ public record FieldQuery(List<String> path, String operand, Kind kind) {
         /** Seconds with the suffix {@code s}. */
         DURATION;
 
-        /** The number that the text of a field means, or the text itself. */
+        /** Converts the text of a field to its number, or returns the text unchanged. */
         public String number(String text) {
             return switch (this) {
                 case TEXT, NUMBER -> text;

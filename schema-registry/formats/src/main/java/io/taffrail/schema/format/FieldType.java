@@ -5,13 +5,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The kinds of value that a schema accepts in one place, for input that has no types of its own.
- * Only the codec decides whether a value is valid.
- *
+ * The kinds of value that a schema accepts at one location, for untyped input. Only the codec
+ * decides whether a value is valid.
  * @param kinds more than one for a union
  * @param isRequired whether a record must contain the field
  * @param isOpen whether an object may have fields that the schema does not list
- * @param fields those of an object, computed on demand because a schema may be recursive
+ * @param fields the fields of an object, computed on demand because a schema may be recursive
  */
 public record FieldType(
         Set<Kind> kinds,
@@ -20,7 +19,7 @@ public record FieldType(
         boolean isOpen,
         Supplier<Map<String, FieldType>> fields) {
 
-    /** Of a place that no schema describes. */
+    /** The type of a location that no schema describes. */
     public static final FieldType UNKNOWN =
             new FieldType(Set.of(Kind.TEXT), true, false, true, Map::of);
 

@@ -8,15 +8,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 
-/**
- * Encodes records as people write them: in JSON, or as the text of a string without its quotes.
- * Immutable.
- */
+/** Encodes records from user input: JSON, or a string without its quotes. Immutable. */
 public final class GivenData {
 
-    /** What the sender has stated about a key or value. */
+    /** The notation that the sender has declared for a key or value. */
     public enum Notation {
-        /** Nothing: it is JSON, or unquoted text. */
+        /** Not declared: it is JSON, or unquoted text. */
         UNSTATED,
         /** It is the content of a JSON string. */
         STRING,
@@ -24,12 +21,12 @@ public final class GivenData {
         JSON
     }
 
-    /** Schemas that take every text, in the forms that Avro and JSON Schema write them. */
+    /** The Avro and JSON Schema texts of a schema that accepts any string. */
     private static final Set<String> OF_TEXT = Set.of("\"string\"", "{\"type\":\"string\"}");
 
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
-    /** How much longer a character is as an escape. */
+    /** The extra bytes of an escaped character. */
     private static final int ESCAPE_BYTES = 5;
 
     private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
@@ -45,7 +42,7 @@ public final class GivenData {
     }
 
     /**
-     * @param reservedBytes how many bytes at the start of the result are left free, for an id
+     * @param reservedBytes the number of bytes to leave free at the start of the result, for an id
      */
     public byte[] encode(byte[] given, int reservedBytes) throws Misfit {
         return encode(given, Notation.UNSTATED, reservedBytes);
@@ -76,7 +73,7 @@ public final class GivenData {
         }
     }
 
-    /** A quick test that spares most lines of text a failed attempt to parse them. */
+    /** A quick test that avoids a failed parse for most lines of text. */
     private static boolean mayBeScalar(byte[] data) {
         for (byte each : data) {
             if ("0123456789+-.eE true false null\t\r\n".indexOf(each) < 0) {
@@ -90,7 +87,9 @@ public final class GivenData {
         return isOfText || (strings == Strings.ALWAYS && data[0] == '[');
     }
 
-    /** An envelope may carry JSON in a string, where the schema cannot mean the string itself. */
+    /**
+     * A string in an envelope may contain JSON, if the schema does not accept the string itself.
+     */
     private byte[] ofString(byte[] text, int reservedBytes) throws Misfit {
         try {
             return ofText(text, reservedBytes);
@@ -105,7 +104,9 @@ public final class GivenData {
         }
     }
 
-    /** Whether a string can be printed without quotes, as a line that encodes it again. */
+    /**
+     * Whether a string can be printed without quotes, as a line that encodes to the same record.
+     */
     public boolean needsNoQuotes(byte[] text) {
         if (text.length == 0 || text[0] == 0 || startsWithMark(text)) {
             return false;
@@ -125,7 +126,9 @@ public final class GivenData {
                 && Arrays.equals(data, 0, MARK.length, MARK, 0, MARK.length);
     }
 
-    /** Whether it is, or was to be, an object, an array or a string with its quotes. */
+    /**
+     * Whether the data starts like a JSON object, array or quoted string, even if it is malformed.
+     */
     public static boolean beginsAsJson(byte[] data) {
         int at = 0;
         while (at < data.length && " \t\r\n".indexOf(data[at]) >= 0) {

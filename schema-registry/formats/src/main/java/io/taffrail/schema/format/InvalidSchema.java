@@ -1,6 +1,6 @@
 package io.taffrail.schema.format;
 
-/** A text that is no schema of its language; the message says what is wrong, and where. */
+/** The text is not a valid schema of its type. The message describes the error and its location. */
 public final class InvalidSchema extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -8,10 +8,13 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 
-/** Records of a JSON Schema: the JSON itself, without white space, as serializers write it. */
+/**
+ * The codec of a JSON Schema. A record is the JSON itself without whitespace, as serializers write
+ * it.
+ */
 final class JsonCodec implements RecordCodec {
 
-    /** Readers disagree on which value of a repeated field counts, and only one is validated. */
+    /** Readers disagree on which value of a duplicate field applies, and only one is validated. */
     private static final ObjectReader RECORDS =
             JsonTrees.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
@@ -38,7 +41,7 @@ final class JsonCodec implements RecordCodec {
                 .toList();
     }
 
-    /** Judged by the root's {@code type} or {@code enum}. Other schemas may accept anything. */
+    /** Determined by the root's {@code type} or {@code enum}. Other schemas may accept anything. */
     private static Strings strings(JsonNode schema) {
         JsonNode type = schema.path("type");
         List<Boolean> areStrings =
@@ -98,7 +101,9 @@ final class JsonCodec implements RecordCodec {
         return recordBytes;
     }
 
-    /** Without a check: what is in a topic should be seen, whatever its schema has become. */
+    /**
+     * Does not validate, so that stored records stay readable even if they do not match the schema.
+     */
     @Override
     public byte[] decode(byte[] record, int from, int to, Unions unions) throws Misfit {
         JsonStreams.Output out = new JsonStreams.Output(to - from);

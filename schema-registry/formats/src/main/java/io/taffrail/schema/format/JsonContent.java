@@ -26,16 +26,16 @@ import org.everit.json.schema.TrueSchema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which schema holds for a property or an item, whether a schema names it, covers it with a
- * pattern, or says what all others are. So a new property in a closed object is one that could not
- * be there before, and in an open one it is one that could be anything.
+ * Finds the schema that applies to a property or an item, whether by name, by pattern or as an
+ * additional one. A new property is therefore compared with nothing in a closed object, and with
+ * anything in an open object.
  */
 final class JsonContent {
 
     private static final Schema ANYTHING = TrueSchema.builder().build();
     private static final Schema NOTHING = FalseSchema.builder().build();
 
-    /** Two schemas for the same place. */
+    /** The writer's and the reader's schema for the same location. */
     record Part(String place, Schema writer, Schema reader) {}
 
     private JsonContent() {}
@@ -70,7 +70,7 @@ final class JsonContent {
         return parts;
     }
 
-    /** Which schema each property of an object has. */
+    /** Resolves the schema of each property of an object. */
     private static final class Properties {
 
         private final Map<String, Schema> own;
@@ -78,7 +78,7 @@ final class JsonContent {
         private final Map<SafePattern, Schema> compiled = new LinkedHashMap<>();
         private final Schema others;
 
-        @SuppressWarnings("deprecation") // The library offers patterns in no other way.
+        @SuppressWarnings("deprecation") // The library has no other accessor for patterns.
         Properties(ObjectSchema object) {
             this.own = object.getPropertySchemas();
             object.getPatternProperties()
@@ -151,7 +151,7 @@ final class JsonContent {
                         reader.getElseSchema().orElse(ANYTHING)));
     }
 
-    /** How many places of an array have a schema of their own. */
+    /** The number of array positions that have their own schema. */
     private static int places(ArraySchema array) {
         List<Schema> places = array.getItemSchemas();
         return places == null ? 0 : places.size();
@@ -171,7 +171,7 @@ final class JsonContent {
         return array.permitsAdditionalItems() ? ANYTHING : NOTHING;
     }
 
-    /** The object with nothing but the rules that have no schema of their own. */
+    /** The object schema with only the constraints that have no subschema. */
     static ObjectSchema rulesOf(ObjectSchema object) {
         ObjectSchema.Builder rules =
                 ObjectSchema.builder()
@@ -190,7 +190,7 @@ final class JsonContent {
                 .build();
     }
 
-    /** In a few words, for messages. */
+    /** A short description for error messages. */
     static String describe(Schema schema) {
         return Unfit.cut(
                 switch (schema) {

@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes schemas of newer drafts as draft 7 has them, which is what the comparison knows. What only
- * describes values, such as {@code format}, is left out: it refuses none.
+ * Converts schemas of newer drafts to draft 7, which the compatibility check supports. Annotations
+ * such as {@code format} are omitted, because they reject no values.
  */
 final class JsonDrafts {
 
@@ -34,7 +34,7 @@ final class JsonDrafts {
                     "contains",
                     "propertyNames");
 
-    /** What may stand beside a {@code $ref} without a rule of its own. */
+    /** The keywords that can accompany a {@code $ref} without adding a constraint. */
     private static final Set<String> WITHOUT_RULES =
             Set.of(
                     "$ref",
@@ -48,7 +48,7 @@ final class JsonDrafts {
                     "readOnly",
                     "writeOnly");
 
-    /** Rules that see through to other schemas, which draft 7 cannot say. */
+    /** Keywords whose subschemas affect the unevaluated keywords, which draft 7 cannot express. */
     private static final Set<String> SEEN_THROUGH =
             Set.of("$ref", "allOf", "anyOf", "oneOf", "if", "dependentSchemas");
 
@@ -132,7 +132,7 @@ final class JsonDrafts {
         }
     }
 
-    /** Draft 7 ignores what stands beside a {@code $ref}, the newer drafts do not. */
+    /** Draft 7 ignores the siblings of a {@code $ref}, but newer drafts do not. */
     private static ObjectNode withRulesBesideReference(ObjectNode schema) {
         boolean isAlone = schema.propertyNames().stream().allMatch(WITHOUT_RULES::contains);
         if (!schema.has("$ref") || isAlone) {

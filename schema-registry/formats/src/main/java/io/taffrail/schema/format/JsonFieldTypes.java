@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * @param document the schema in which a reference that starts with {@code #} is resolved
  */
 record JsonFieldTypes(JsonNode node, JsonNode document, JsonReferences references) {
-    /** Ends the expansion of a schema that refers to itself. */
+    /** Limits the expansion of a recursive schema. */
     private static final int PARTS_MAX = 256;
 
     FieldType type() {

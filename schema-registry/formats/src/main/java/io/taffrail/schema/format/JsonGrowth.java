@@ -13,9 +13,8 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 
 /**
- * About the most JSON that the records of a schema yield. Names and default values are not stored,
- * so one byte can stand for much text.
- *
+ * An approximate upper bound on the JSON size of a schema's records. Names and default values are
+ * not stored, so one byte can expand to a long text.
  * @param fixedBytes the text that needs no stored byte
  * @param perByte 0 if the type stores nothing
  */
@@ -73,7 +72,7 @@ record JsonGrowth(long fixedBytes, long perByte) {
     }
 
     private static JsonGrowth ofRecord(Schema schema, Map<String, JsonGrowth> records) {
-        // A record within itself adds only its fixed text, which is counted below.
+        // A recursive record adds only its fixed text, which is counted below.
         JsonGrowth known = records.putIfAbsent(schema.getFullName(), new JsonGrowth(0, 1));
         if (known != null) {
             return known;
@@ -93,7 +92,7 @@ record JsonGrowth(long fixedBytes, long perByte) {
         return growth;
     }
 
-    /** The text for the first byte of a value that follows a name. */
+    /** The JSON size for the first byte of a value, including its name. */
     private long behind(String name) {
         return name.length() + PUNCTUATION_BYTES + fixedBytes + perByte;
     }

@@ -35,7 +35,7 @@ final class JsonModel {
     private static ByteArrayInputStream load(String address, JsonReferences references) {
         String text = references.find(address);
         if (text == null && address.contains("json-schema.org/")) {
-            // A schema for schemas: two of them are not compared through it.
+            // A meta-schema, which is not followed when schemas are compared.
             text = "{}";
         }
         if (text == null) {

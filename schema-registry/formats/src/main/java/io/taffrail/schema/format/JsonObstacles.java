@@ -24,10 +24,10 @@ import org.everit.json.schema.ValidationException;
 import org.json.JSONObject;
 
 /**
- * Finds what one JSON Schema allows and another refuses. Apicurio's comparison decides about single
- * rules, such as lengths and bounds. It refuses a field that may now also be null, and takes a
- * change from {@code oneOf} to {@code anyOf} without looking inside, so the way through
- * combinations, objects and arrays is found here. One object compares one pair of schemas.
+ * Finds values that one JSON Schema allows and another rejects. Apicurio's comparison checks
+ * individual constraints, such as lengths and ranges. It rejects a field that becomes nullable, and
+ * accepts a change from {@code oneOf} to {@code anyOf} without looking inside, so this class
+ * traverses combinations, objects and arrays itself. An instance compares one pair of schemas.
  */
 final class JsonObstacles {
 
@@ -36,7 +36,7 @@ final class JsonObstacles {
     private static final int SHOWN_MAX = 100;
     private static final int REFERENCES_MAX = 100;
 
-    /** What is refused, and where in the schemas. */
+    /** An incompatibility and its location in the schemas. */
     record Obstacle(String place, String reason) {
 
         Obstacle within(String outer) {
@@ -44,7 +44,7 @@ final class JsonObstacles {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // Equal schemas would be compared part by part.
+    @SuppressWarnings("ReferenceEquality") // Value equality would compare the schemas recursively.
     private record Pair(Schema writer, Schema reader) {
         @Override
         public boolean equals(Object other) {
@@ -85,7 +85,7 @@ final class JsonObstacles {
             return List.of(
                     new Obstacle("", "the schemas are too large or too deeply nested to compare"));
         }
-        // A schema that contains itself meets this pair again.
+        // A recursive schema reaches this pair again.
         known.put(pair, List.of());
         depth++;
         found = find(writer, reader).stream().distinct().limit(SHOWN_MAX).toList();
@@ -157,7 +157,7 @@ final class JsonObstacles {
             return found;
         }
         if (writer instanceof NotSchema from && reader instanceof NotSchema to) {
-            // The reader may forbid less, and not more.
+            // The reader may forbid less, but not more.
             return compare(to.getMustNotMatch(), from.getMustNotMatch()).isEmpty()
                     ? List.of()
                     : List.of(
@@ -225,7 +225,7 @@ final class JsonObstacles {
         return combined.getCriterion().equals(CombinedSchema.ALL_CRITERION);
     }
 
-    /** Each type that the writer may use. */
+    /** Compares each alternative that the writer may use. */
     private List<Obstacle> any(CombinedSchema writer, Schema reader) {
         boolean mayFitSeveral =
                 writer.getCriterion().equals(CombinedSchema.ANY_CRITERION)
@@ -244,7 +244,7 @@ final class JsonObstacles {
                 .toList();
     }
 
-    /** So that no value fits two of them. */
+    /** If so, no value can match two of them. */
     private static boolean areOfDifferentKinds(Collection<Schema> schemas) {
         return schemas.stream().map(each -> target(each).getClass()).distinct().count()
                         == schemas.size()
@@ -256,8 +256,8 @@ final class JsonObstacles {
     }
 
     /**
-     * Whether the reader takes a single value. Only a reader without parts is asked: others could
-     * take for ever.
+     * Checks whether the reader accepts a single value. Only a reader without subschemas is
+     * evaluated, because others could take unbounded time.
      */
     private static List<Obstacle> value(Object value, Schema reader) {
         boolean isAsked =
@@ -271,7 +271,7 @@ final class JsonObstacles {
                 return List.of();
             }
         } catch (ValidationException e) {
-            // Refused.
+            // Rejected.
         }
         return List.of(
                 new Obstacle(

@@ -10,25 +10,24 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The schemas that a JSON Schema may refer to. Nothing else is ever loaded.
- *
- * @param base the id of the schema, against which libraries resolve its references; may be empty
+ * @param base the schema's id, against which libraries resolve its references; may be empty
  */
 record JsonReferences(List<NamedText> schemas, String base) {
 
-    /** For addresses as they are written in a schema. */
+    /** For URIs as they are written in a schema. */
     JsonReferences(List<NamedText> schemas) {
         this(schemas, "");
     }
 
-    /** For addresses that are resolved against the id of that schema. */
+    /** For URIs that have been resolved against the schema's id. */
     static JsonReferences resolvedIn(JsonNode schema, List<NamedText> schemas) {
         JsonNode id = schema.has("$id") ? schema.path("$id") : schema.path("id");
         return new JsonReferences(schemas, id.isString() ? id.stringValue() : "");
     }
 
     /**
-     * The text at that address, or null. A referenced schema may have an id of its own, so if no
-     * name matches exactly, the longest name with which the address ends is used.
+     * The text for the URI, or null. A referenced schema may have its own id, so if no name matches
+     * exactly, the longest name that is a suffix of the URI is used.
      */
     @Nullable String find(String address) {
         String name = address.endsWith("#") ? address.substring(0, address.length() - 1) : address;

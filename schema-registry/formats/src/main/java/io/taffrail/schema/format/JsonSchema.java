@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A JSON Schema of any draft from 4 to 2020-12; without {@code $schema} it is of draft 7. */
+/** A JSON Schema of any draft from 4 to 2020-12. Without {@code $schema}, it is draft 7. */
 final class JsonSchema implements ParsedSchema {
 
     private static final int FAULTS_SHOWN_MAX = 3;
@@ -24,7 +24,7 @@ final class JsonSchema implements ParsedSchema {
     }
 
     /**
-     * @param isNew whether it must keep all rules of its draft
+     * @param isNew whether it must be valid under its draft's meta-schema
      */
     static JsonSchema parse(SchemaSource source, boolean isNew) throws InvalidSchema {
         JsonNode tree = JsonTrees.parse(source.text());
@@ -88,7 +88,7 @@ final class JsonSchema implements ParsedSchema {
         return JsonModel.of(tree, JsonReferences.resolvedIn(tree, source.references()));
     }
 
-    /** JSON Schema has no other form: references stay what they are. */
+    /** JSON Schema has no other format, and references are never inlined. */
     @Override
     public @Nullable String formatted(String format) {
         return null;

@@ -12,12 +12,13 @@ import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 
-/** How the JSON of records is read and written. */
+/** The parser and generator settings for the JSON of records. */
 final class JsonStreams {
 
     static final JsonFactory FACTORY =
             JsonFactory.builder()
-                    // JSON is UTF-8 here; and places in it are then places in the given bytes.
+                    // JSON is always UTF-8 here, so that parser locations are offsets in the input
+                    // bytes.
                     .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
@@ -36,13 +37,13 @@ final class JsonStreams {
                 "the record is not valid JSON" + place(e) + reason(e.getOriginalMessage()));
     }
 
-    /** What a parser says, without its own name for the place where an object began. */
+    /** The parser's message, without its own description of where the object started. */
     static String reason(String message) {
         int place = message.indexOf(" (start marker at ");
         return place < 0 ? message : message.substring(0, place);
     }
 
-    /** Where a text goes wrong, for messages. */
+    /** The location of a syntax error, for messages. */
     static String place(JacksonException e) {
         TokenStreamLocation at = e.getLocation();
         return at == null || at.getLineNr() < 1
@@ -50,13 +51,13 @@ final class JsonStreams {
                 : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + "): ";
     }
 
-    /** JSON as it is written, up to a bound. */
+    /** A size-limited buffer for JSON output. */
     static final class Output extends ByteArrayOutputStream implements Appendable {
 
         private final long bytesMax;
 
         /**
-         * @param givenBytes how long the record is
+         * @param givenBytes the size of the record
          */
         Output(int givenBytes) {
             this(2 * Math.min(givenBytes, 1 << 20) + 64, Bounds.RESULT_BYTES_MAX);

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON as a tree, where a library wants one, and in its shortest form. */
+/** Converts JSON to a tree, for libraries that need one, and to its minimal text. */
 final class JsonTrees {
 
     static final JsonMapper MAPPER =
@@ -25,7 +25,7 @@ final class JsonTrees {
 
     private JsonTrees() {}
 
-    /** Of a schema. */
+    /** Parses the text of a schema. */
     static JsonNode parse(String text) throws InvalidSchema {
         try {
             return MAPPER.readTree(text);
@@ -44,7 +44,7 @@ final class JsonTrees {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /** Without white space, on one line; numbers stay as they are written. */
+    /** Removes whitespace. Numbers stay as they are written. */
     static void minimize(byte[] json, int from, int to, ByteArrayOutputStream out) {
         try (JsonParser parser =
                         JsonStreams.FACTORY.createParser(
@@ -61,7 +61,7 @@ final class JsonTrees {
         }
     }
 
-    /** With the members of all objects in the order of their names. */
+    /** Sorts the fields of all objects by name. */
     static JsonNode sorted(JsonNode value) {
         if (value instanceof ArrayNode array) {
             ArrayNode all = MAPPER.createArrayNode();

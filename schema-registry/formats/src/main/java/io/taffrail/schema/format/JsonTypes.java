@@ -24,7 +24,7 @@ final class JsonTypes {
 
     private static final List<String> COMBINATIONS = List.of("allOf", "anyOf", "oneOf");
 
-    /** Of the subschemas that apply to one value. */
+    /** The limit on the subschemas that apply to one value. */
     private static final int PARTS_MAX = 200;
 
     private final TypeDescription description;
@@ -106,7 +106,7 @@ final class JsonTypes {
         };
     }
 
-    /** The subschemas with all that they refer to or combine. */
+    /** The subschemas, plus all that they refer to or combine. */
     private List<Part> expand(List<Part> given) {
         List<Part> parts = new ArrayList<>(given);
         for (int i = 0; i < parts.size() && parts.size() < PARTS_MAX; i++) {

@@ -22,7 +22,7 @@ import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tells whether JSON fits a JSON Schema. Loads no schema but the references. */
+/** Validates JSON against a JSON Schema. Loads no schemas other than the references. */
 final class JsonValidator {
 
     private static final String DIALECT = "$schema";
@@ -30,14 +30,14 @@ final class JsonValidator {
     private static final int STEPS_AT_LEAST = 100_000;
     private static final int STEPS_PER_BYTE = 50;
 
-    /** Of the regular expressions, which the library would run without a bound. */
+    /** The library would evaluate regular expressions without a time limit. */
     private static final RegularExpressionFactory PATTERNS =
             regex -> {
                 SafePattern pattern = SafePattern.of(regex);
                 return (RegularExpression) pattern::isFoundIn;
             };
 
-    /** Of references, which the library would read without a bound on their depth, or as YAML. */
+    /** The library would read references without a depth limit, or as YAML. */
     private static final NodeReader READER =
             new NodeReader() {
                 @Override
@@ -51,7 +51,7 @@ final class JsonValidator {
                 }
             };
 
-    /** Keeps the rules of each draft, which take long to load. */
+    /** Caches the meta-schema of each draft, which is slow to load. */
     private static final SchemaRegistry DRAFTS = registry(new JsonReferences(List.of()));
 
     private final Schema schema;
@@ -87,20 +87,19 @@ final class JsonValidator {
                                         SchemaRegistryConfig.builder()
                                                 .locale(Locale.ROOT)
                                                 .pathType(PathType.LEGACY)
-                                                // An id may be relative, such as the name of a
-                                                // file.
+                                                // An id may be relative, such as a file name.
                                                 .schemaIdValidator((_, _, _, _, _) -> true)
                                                 .regularExpressionFactory(PATTERNS)
                                                 .build()));
     }
 
-    /** The library would load such addresses from the class path. */
+    /** The library would load such URIs from the class path. */
     private static boolean isOfThisProgram(com.networknt.schema.AbsoluteIri address) {
         String text = address.toString();
         return text.startsWith("classpath:") || text.startsWith("resource:");
     }
 
-    /** Without the address of a dialect of its own, which would have to be loaded. */
+    /** Removes the URI of a custom dialect, which would have to be loaded. */
     private static JsonNode withKnownDialect(JsonNode schema) {
         if (schema instanceof ObjectNode object
                 && object.has(DIALECT)
@@ -112,7 +111,7 @@ final class JsonValidator {
         return schema;
     }
 
-    /** What is wrong with a schema by the rules of its draft, for a message; empty when nothing. */
+    /** The schema's violations of its draft's meta-schema; empty if it is valid. */
     static List<String> faultsOf(JsonNode schema) {
         SpecificationVersion version =
                 SpecificationVersion.fromSchemaNode(schema).orElse(SpecificationVersion.DRAFT_7);
@@ -120,7 +119,7 @@ final class JsonValidator {
                 .validate(schema);
     }
 
-    /** Why the value does not fit, each with its place; empty when it does. */
+    /** The value's violations, each with its location; empty if it is valid. */
     List<String> faultsOf(JsonNode value, int bytes) throws Misfit {
         try {
             var context = new FirstErrors(schema);
@@ -154,7 +153,7 @@ final class JsonValidator {
                     .toList();
         }
 
-        /** A list that has errors keeps some, so no result changes. */
+        /** A non-empty list stays non-empty, so no validation result changes. */
         @Override
         public List<Error> getErrors() {
             List<Error> errors = super.getErrors();

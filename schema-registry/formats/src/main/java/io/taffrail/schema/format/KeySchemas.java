@@ -11,8 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of a key schema, each of which stores the same key as different bytes. Immutable.
- *
+ * The versions of a key schema, each of which encodes the same key as different bytes. Immutable.
  * @param versions oldest first, and not empty
  */
 public record KeySchemas(List<Version> versions) {
@@ -47,7 +46,8 @@ public record KeySchemas(List<Version> versions) {
     }
 
     /**
-     * A key that was stored with that schema, as the latest version encodes it; null if it cannot.
+     * Converts a key that was stored with the writer's schema to the latest version; null if that
+     * is impossible.
      */
     public byte @Nullable [] toLatest(Version writer, byte[] key) {
         return convert(writer, versions.getLast(), key);
@@ -68,7 +68,7 @@ public record KeySchemas(List<Version> versions) {
         }
         byte[] byName = reader.encode(json, Notation.JSON);
         byte[] byNumber = byFieldNumber(writer, reader, key);
-        // Another message index means that the file's messages were reordered.
+        // A different message index means that the file's messages were reordered.
         return byNumber == null
                         || byName != null && byName[RecordId.SIZE_BYTES] != key[RecordId.SIZE_BYTES]
                 ? byName
@@ -88,7 +88,7 @@ public record KeySchemas(List<Version> versions) {
                 : null;
     }
 
-    /** Bytes that older versions probably have for a key. The caller must verify them. */
+    /** The probable encodings of a key under older versions. The caller must verify them. */
     public Stream<byte[]> guesses(byte[] latest) {
         Version writer = versions.getLast();
         if (RecordId.of(latest, 0, latest.length) != writer.id()) {
@@ -101,7 +101,7 @@ public record KeySchemas(List<Version> versions) {
                         .flatMap(version -> Stream.ofNullable(convert(writer, version, latest))));
     }
 
-    /** The key with each version that it matches, the newest first. */
+    /** The key encoded with each version that it matches, newest first. */
     public List<byte[]> forms(byte[] given) {
         List<byte[]> forms = new ArrayList<>();
         for (Version version : versions.reversed()) {

@@ -3,9 +3,9 @@ package io.taffrail.schema.format;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets one thread of the process at a time decompress or convert large records. Their size is known
- * only when the work has begun, too late to reserve memory with the request. The holder must not
- * wait for a client, for the cluster or for memory.
+ * Lets only one thread in the process at a time decompress or convert large records. Their size is
+ * known only after the work has started, too late to reserve memory with the request. The holder
+ * must not wait for a client, the cluster or memory.
  */
 public final class LargeRecordTurn implements AutoCloseable {
 
@@ -13,14 +13,14 @@ public final class LargeRecordTurn implements AutoCloseable {
     private static final long LARGE_BYTES =
             Math.max(1 << 20, Bounds.HEAP_BYTES / 128 / Runtime.getRuntime().availableProcessors());
 
-    /** The heap that the conversion of a record takes for each of its bytes, with all copies. */
+    /** The heap that converting a record uses per byte, including all copies. */
     private static final int HEAP_PER_BYTE = 8;
 
     private static final ReentrantLock TURN = new ReentrantLock(true);
 
     private boolean isTaken;
 
-    /** Waits for the turn if a record of that size is large. */
+    /** Acquires the lock if a record of that size is large. */
     public void takeFor(long recordBytes) {
         if (recordBytes > LARGE_BYTES && !isTaken) {
             TURN.lock();
@@ -28,7 +28,9 @@ public final class LargeRecordTurn implements AutoCloseable {
         }
     }
 
-    /** The same for a record that a library holds as objects. */
+    /**
+     * Acquires the lock for a record that a library holds as an object tree, if the tree is large.
+     */
     void takeForTree(long heapBytes) throws Misfit {
         if (heapBytes > Bounds.TREE_BYTES_MAX) {
             throw Misfit.tooLarge(
@@ -38,7 +40,7 @@ public final class LargeRecordTurn implements AutoCloseable {
         takeFor(heapBytes / HEAP_PER_BYTE);
     }
 
-    /** Ends the turn, on the thread that took it. It can be taken again. */
+    /** Releases the lock, on the thread that acquired it. It can be acquired again. */
     @Override
     public void close() {
         if (isTaken) {

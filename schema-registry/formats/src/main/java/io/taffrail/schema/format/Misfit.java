@@ -1,15 +1,16 @@
 package io.taffrail.schema.format;
 
-/** A record that does not fit its schema. */
+/** A record does not match its schema. */
 public final class Misfit extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final boolean isTooLarge;
 
     /**
-     * @param field where in the record, such as {@code items[2].price}; empty for the whole
-     * @param expected what the schema wants there
-     * @param given what is there
+     * @param field the path in the record, such as {@code items[2].price}; empty for the whole
+     * record
+     * @param expected what the schema expects
+     * @param given the actual value
      */
     public Misfit(String field, String expected, String given) {
         this((field.isEmpty() ? "the record" : field) + " is " + given + ": expected " + expected);

@@ -9,23 +9,20 @@ public interface ParsedSchema {
 
     SchemaType type();
 
-    /** The text as it is stored: schemas that differ only in white space and the like are equal. */
+    /** The stored text. Schemas that differ only in formatting have the same text. */
     String text();
 
-    /** The same schema with all that has no meaning in one order. */
+    /** The same schema, with all parts whose order is insignificant in canonical order. */
     ParsedSchema normalized();
 
-    /**
-     * Why records that were written with another schema cannot be read with this one; empty when
-     * they can.
-     */
+    /** Why this schema cannot read records written with the given schema; empty if it can. */
     List<String> obstaclesToRead(ParsedSchema writer);
 
     /**
-     * The text in another form that the language has, such as {@code resolved}; null if unknown.
+     * The text in another format of the schema type, such as {@code resolved}; null if unsupported.
      */
     @Nullable String formatted(String format);
 
-    /** Turns records into JSON and back. */
+    /** Converts records to and from JSON. */
     RecordCodec codec();
 }

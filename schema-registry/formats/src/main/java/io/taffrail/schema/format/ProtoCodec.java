@@ -21,9 +21,9 @@ import java.util.List;
 import tools.jackson.core.JacksonException;
 
 /**
- * Records of a Protobuf schema. Before the message stand the places of its type in the file, from
- * the outermost message inwards: how many, and each of them, as zigzag varints. A single 0 is the
- * first message.
+ * The codec of a Protobuf schema. The message is preceded by the indexes of its type in the file,
+ * from the outermost message inwards: their count and then each index, as zigzag varints. A single
+ * 0 means the first message.
  */
 final class ProtoCodec implements RecordCodec {
 
@@ -68,7 +68,7 @@ final class ProtoCodec implements RecordCodec {
         return choices.queries(path, operand);
     }
 
-    /** The field {@code @type} selects the message, and otherwise the field names do. */
+    /** The field {@code @type} selects the message type. Without it, the field names do. */
     @Override
     public byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit {
         if (messages.isEmpty()) {
@@ -142,7 +142,8 @@ final class ProtoCodec implements RecordCodec {
         } catch (JacksonException e) {
             throw new Misfit(e.getOriginalMessage());
         } catch (IOException | IllegalArgumentException e) {
-            // The printer throws the latter for values such as a Timestamp after the year 9999.
+            // The printer throws IllegalArgumentException for values such as a Timestamp after the
+            // year 9999.
             throw new Misfit(String.valueOf(e.getMessage()));
         }
     }
@@ -174,7 +175,7 @@ final class ProtoCodec implements RecordCodec {
         }
     }
 
-    /** Names the message type if the field names would select another one. */
+    /** Adds the message type if the field names would select another one. */
     private byte[] withType(DynamicMessage message, byte[] json) {
         Descriptor type = message.getDescriptorForType();
         if (type.equals(messages.getFirst()) || !ProtoReader.special(type).isEmpty()) {
@@ -218,7 +219,7 @@ final class ProtoCodec implements RecordCodec {
         }
     }
 
-    /** Some serializers, that of kafkajs among them, write the first message without its place. */
+    /** Some serializers, including that of kafkajs, write the first message without its indexes. */
     private DynamicMessage withoutIndexes(
             byte[] record, int from, int to, LargeRecordTurn turn, Misfit otherwise) throws Misfit {
         if (!messages.isEmpty()) {
@@ -228,13 +229,13 @@ final class ProtoCodec implements RecordCodec {
                     return message;
                 }
             } catch (Misfit e) {
-                // What is said of the indexes helps more.
+                // The error about the indexes is more helpful.
             }
         }
         throw otherwise;
     }
 
-    /** Avro has the same varints. */
+    /** Avro uses the same varint encoding. */
     private Descriptor type(AvroInput indexes) throws Unfit {
         long depth = indexes.readLong();
         if (depth == 0 && !messages.isEmpty()) {

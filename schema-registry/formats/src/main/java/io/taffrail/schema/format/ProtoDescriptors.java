@@ -37,8 +37,8 @@ import kotlin.ranges.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a parsed file in protobuf's own terms, as protoc does. Names of types stay as they are
- * written: protobuf finds what they mean.
+ * Converts a parsed file to a Protobuf descriptor, as protoc does. Type names stay as they are
+ * written, and the Protobuf library resolves them.
  */
 final class ProtoDescriptors {
 
@@ -215,7 +215,7 @@ final class ProtoDescriptors {
                 .setTypeName(group.getName());
     }
 
-    /** In proto3, an optional field is the only one of a oneof; these come behind all others. */
+    /** In proto3, each optional field has a synthetic oneof. These follow all real oneofs. */
     private static void addPresence(DescriptorProto.Builder message) {
         for (FieldDescriptorProto.Builder field : message.getFieldBuilderList()) {
             if (field.getProto3Optional()) {

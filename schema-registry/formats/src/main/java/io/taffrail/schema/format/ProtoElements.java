@@ -37,8 +37,8 @@ import kotlin.ranges.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a Protobuf schema: a {@code .proto} text, or the base64 of a FileDescriptorProto, which
- * serializers outside of Java register.
+ * Parses a Protobuf schema: {@code .proto} text, or the base64 of a FileDescriptorProto, which
+ * non-Java serializers register.
  */
 final class ProtoElements {
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that each schema may import without a reference, as serializers expect it: {@code
+ * The files that any schema may import without a reference, as serializers expect: {@code
  * google/protobuf}, {@code google/type} and {@code confluent}.
  */
 final class ProtoFiles {
@@ -54,7 +54,7 @@ final class ProtoFiles {
 
     private ProtoFiles() {}
 
-    /** By the name that imports have, or null. */
+    /** Returns the file with that import name, or null. */
     static @Nullable FileDescriptor find(String name) throws InvalidSchema {
         FileDescriptor known = KNOWN.get(name);
         if (known != null || !OTHERS.matcher(name).matches()) {

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Turns parsed files into descriptors, with which protobuf itself reads records. */
+/** Links parsed files into descriptors, with which the Protobuf library reads records. */
 final class ProtoLinker {
 
     private final Map<String, FileDescriptor> references;
 
     /**
-     * @param references by the names under which files import them
+     * @param references the referenced files, by import name
      */
     ProtoLinker(Map<String, FileDescriptor> references) {
         this.references = references;
@@ -53,7 +53,7 @@ final class ProtoLinker {
         }
     }
 
-    /** What these files add to the options that schemas may have. */
+    /** The custom options that these files define. */
     static ExtensionRegistry extensions(Collection<FileDescriptor> files) {
         ExtensionRegistry registry = ExtensionRegistry.newInstance();
         for (FileDescriptor file : files) {

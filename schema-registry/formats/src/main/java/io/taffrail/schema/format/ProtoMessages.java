@@ -19,7 +19,7 @@ final class ProtoMessages {
 
     private final Map<String, Descriptor> byName = new LinkedHashMap<>();
 
-    /** The first message, and the top-level messages that are not a part of another one. */
+    /** The first message, and the top-level messages that no other message uses as a field. */
     private final List<Descriptor> roots;
 
     ProtoMessages(FileDescriptor file) {
@@ -42,7 +42,7 @@ final class ProtoMessages {
         type.getNestedTypes().forEach(this::add);
     }
 
-    /** The type of an object that names none: the first that has all its fields. */
+    /** The type of an object that specifies none: the first type that has all its fields. */
     Descriptor byFields(Collection<String> names) {
         for (Descriptor type : roots.size() == 1 ? List.<Descriptor>of() : roots) {
             if (names.stream().allMatch(name -> ProtoReader.field(type, name) != null)) {
@@ -52,7 +52,7 @@ final class ProtoMessages {
         return roots.getFirst();
     }
 
-    /** The type that an {@code @type} field names, with or without the start of a URL. */
+    /** The type that an {@code @type} field specifies, with or without a URL prefix. */
     Descriptor named(ProtoJson json) throws Unfit {
         String expected = Unfit.oneOf(List.copyOf(byName.keySet()));
         String name = json.string(expected);

@@ -14,12 +14,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds where one Protobuf schema misreads what another one has written. Protobuf's bytes have
- * numbers and no names, so fields may get new names, and types may change to those that have the
- * same bytes. Apicurio's comparison goes by names, and refuses all of that.
- *
+ * Finds where one Protobuf schema would misread data written with another. The wire format has
+ * field numbers and no names, so fields may be renamed, and types may change to wire-compatible
+ * ones. Apicurio's comparison uses names, and rejects all such changes.
  * @see <a href="https://protobuf.dev/programming-guides/proto3/#updating">Updating A Message
- *     Type</a>
+ * Type</a>
  */
 final class ProtoObstacles {
 
@@ -92,7 +91,7 @@ final class ProtoObstacles {
                 : message.getFullName().substring(filePackage.length() + 1);
     }
 
-    /** Such a reader would take the oneof for unset. Removing a whole oneof is harmless. */
+    /** Such a reader would treat the oneof as unset. Removing a whole oneof is harmless. */
     private static boolean hasOneofOf(FieldDescriptor field, Descriptor reader) {
         OneofDescriptor oneof = field.getRealContainingOneof();
         return oneof != null
@@ -114,7 +113,7 @@ final class ProtoObstacles {
         }
     }
 
-    /** Of several fields that come into one oneof, only the last of a record would be left. */
+    /** If several fields move into one oneof, only the last one in a record would be kept. */
     private void compareOneof(OneofDescriptor oneof, Descriptor writer) {
         List<FieldDescriptor> before =
                 oneof.getFields().stream()
@@ -177,7 +176,7 @@ final class ProtoObstacles {
         return field.isMapField() ? "a map" : field.isRepeated() ? "repeated " + type : type;
     }
 
-    /** Types with the same name here have the same bytes. */
+    /** Types with the same result are wire-compatible. */
     private static String bytes(FieldDescriptor field) {
         return switch (field.getType()) {
             case INT32, INT64, UINT32, UINT64, BOOL, ENUM -> "number";

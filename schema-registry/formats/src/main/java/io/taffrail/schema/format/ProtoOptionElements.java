@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Options of a FileDescriptorProto as a schema's text has them. */
+/** Converts the options of a FileDescriptorProto to the elements of a parsed schema text. */
 final class ProtoOptionElements {
 
     private ProtoOptionElements() {}

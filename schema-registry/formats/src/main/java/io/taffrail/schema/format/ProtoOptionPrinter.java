@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Prints the options of a schema in the layout of {@link ProtoPrinter}. */
 record ProtoOptionPrinter(boolean isSorted, boolean hasCustomOptions) {
 
-    /** Each as a declaration of its own, which may have several lines. */
+    /** Prints each option as a separate declaration, which may have several lines. */
     List<String> declarations(List<OptionElement> options) {
         return ordered(options).flatMap(each -> ("option " + print(each) + ";").lines()).toList();
     }
@@ -27,7 +27,7 @@ record ProtoOptionPrinter(boolean isSorted, boolean hasCustomOptions) {
         return isSorted ? all.sorted(Comparator.comparing(OptionElement::getName)) : all;
     }
 
-    /** Behind a field, with its default and its name in JSON, which count among them. */
+    /** The options after a field, including its default and its JSON name. */
     String of(FieldElement field) {
         List<OptionElement> all = new ArrayList<>(field.getOptions());
         if (field.getDefaultValue() != null) {
@@ -49,7 +49,7 @@ record ProtoOptionPrinter(boolean isSorted, boolean hasCustomOptions) {
         };
     }
 
-    /** Behind a field or a constant, in brackets. */
+    /** The bracketed options after a field or an enum constant. */
     String list(List<OptionElement> options) {
         List<String> all = ordered(options).map(this::print).toList();
         return switch (all.size()) {

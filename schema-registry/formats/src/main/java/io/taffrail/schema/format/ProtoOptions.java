@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Reads options of a schema. They are written as protobuf's text format has messages, so protobuf
- * reads them. An option that no import defines is left out: it has no meaning for records.
+ * Parses the options of a schema. They use Protobuf's text format, so the Protobuf library parses
+ * them. An option that no import defines is omitted, because it does not affect records.
  */
 final class ProtoOptions {
 

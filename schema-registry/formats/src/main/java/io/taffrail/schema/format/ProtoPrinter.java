@@ -29,8 +29,8 @@ import kotlin.ranges.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints a schema in the layout that Confluent's registry stores, so that the schemas of a registry
- * that moves here keep their ids. Comments are left out.
+ * Prints a schema in the layout that Confluent's registry stores, so that migrated schemas keep
+ * their ids. Comments are omitted.
  */
 final class ProtoPrinter {
 
@@ -39,7 +39,7 @@ final class ProtoPrinter {
 
     private final ProtoOptionPrinter options;
 
-    /** Of the normal form: what names mean. Null for the plain text. */
+    /** Resolves names for the normalized form. Null for the plain text. */
     private final @Nullable FileDescriptor linked;
 
     ProtoPrinter(@Nullable FileDescriptor linked, boolean hasCustomOptions) {
@@ -91,7 +91,7 @@ final class ProtoPrinter {
         return names.map(each -> keyword + each + "\";").toList();
     }
 
-    /** Sections within braces, with an empty line between two of them. */
+    /** Sections within braces, separated by blank lines. */
     private static List<String> block(String head, List<List<String>> sections) {
         List<List<String>> given = sections.stream().filter(each -> !each.isEmpty()).toList();
         if (given.isEmpty()) {
@@ -113,7 +113,7 @@ final class ProtoPrinter {
         for (TypeElement type : types) {
             if (type instanceof MessageElement message) {
                 Descriptor meant = find(message, within);
-                // The normal form has the map, and not the message that stands for its entries.
+                // The normalized form has the map, but not its synthetic entry message.
                 if (meant == null || !meant.getOptions().getMapEntry()) {
                     lines.addAll(message(message, meant));
                 }

@@ -58,7 +58,7 @@ record ProtoReader(TypeRegistry types) {
         return isSpecial ? name : "";
     }
 
-    /** By its JSON name or its declared name. */
+    /** Finds a field by its JSON name or its declared name. */
     static @Nullable FieldDescriptor field(Descriptor type, String name) {
         FieldDescriptor declared = type.findFieldByName(name);
         if (declared != null && declared.getJsonName().equals(name)) {
@@ -125,7 +125,7 @@ record ProtoReader(TypeRegistry types) {
         }
     }
 
-    /** Otherwise null means that the field is absent. */
+    /** For other types, null means that the field is absent. */
     private static boolean holdsNull(FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> special(field.getMessageType()).equals("Value");

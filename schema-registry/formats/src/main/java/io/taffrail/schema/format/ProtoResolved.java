@@ -10,7 +10,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import java.util.List;
 
-/** A file's description with the full names of all types, as protoc writes it. */
+/** A file's descriptor with fully qualified type names, as protoc writes it. */
 final class ProtoResolved {
 
     private ProtoResolved() {}
@@ -58,7 +58,7 @@ final class ProtoResolved {
             case MESSAGE -> result.setTypeName("." + field.getMessageType().getFullName());
             case ENUM -> result.setTypeName("." + field.getEnumType().getFullName());
             default -> {
-                // Others have no names.
+                // Scalar types have no type name.
             }
         }
     }

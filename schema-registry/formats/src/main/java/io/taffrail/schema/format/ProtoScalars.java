@@ -44,7 +44,7 @@ final class ProtoScalars {
     private static long integer(ProtoJson json, int bits, boolean isSigned) throws Unfit {
         if (json instanceof ProtoJson.Scalar scalar && NUMBER.matcher(scalar.text()).matches()) {
             BigDecimal number = new BigDecimal(scalar.text()).stripTrailingZeros();
-            // Checked first, since 1e999999999 would expand to as many digits.
+            // Checked first, because 1e999999999 would expand to that many digits.
             if (number.scale() <= 0
                     && (long) number.precision() - number.scale() <= LONG_DIGITS_MAX) {
                 BigInteger value = number.toBigInteger();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A Protobuf schema of syntax proto2 or proto3. */
 final class ProtoSchema implements ParsedSchema {
 
-    /** Of the file itself, which nothing imports. */
+    /** The name of the file itself, which nothing imports. */
     private static final String NAME = "default";
 
     private final SchemaSource source;

@@ -96,7 +96,7 @@ record ProtoTypes(TypeDescription description) {
         };
     }
 
-    /** Of a field without presence. */
+    /** The default of a field without presence. */
     private static String defaultJson(FieldDescriptor field) {
         if (field.isRepeated()) {
             return field.isMapField() ? "{}" : "[]";

@@ -13,7 +13,7 @@ public interface RecordCodec {
         TAGGED
     }
 
-    /** Whether a whole record can be a string, which decides how unquoted text is read. */
+    /** Whether a whole record can be a string, which determines how unquoted text is read. */
     enum Strings {
         NEVER,
         SOMETIMES,
@@ -23,12 +23,11 @@ public interface RecordCodec {
 
     /**
      * Encodes plain JSON, in which any union may name its branch.
-     *
-     * @param reservedBytes how many bytes at the start of the result are left free, for an id
+     * @param reservedBytes the number of bytes to leave free at the start of the result, for an id
      */
     byte[] encode(byte[] json, int from, int to, int reservedBytes) throws Misfit;
 
-    /** The same for JSON in that dialect. */
+    /** Encodes JSON in the given dialect. */
     default byte[] encode(byte[] json, int from, int to, int reservedBytes, Unions unions)
             throws Misfit {
         return encode(json, from, to, reservedBytes);
@@ -42,15 +41,15 @@ public interface RecordCodec {
         decode(record, from, to, Unions.PLAIN);
     }
 
-    /** About the most that {@link #decode} returns for a record of that size. */
+    /** An approximate upper bound on what {@link #decode} returns for a record of that size. */
     long jsonBytesMax(int recordBytes);
 
     Strings strings();
 
     /**
-     * Translates a search condition for the plain JSON of these records. Unions and several message
-     * types give several readings. Empty if the schema adds nothing to the condition as it is
-     * written.
+     * Translates a search condition for the plain JSON of these records. Unions and multiple
+     * message types give several interpretations. Empty if the schema adds nothing to the condition
+     * as written.
      */
     default List<FieldQuery> queries(List<String> path, String operand) {
         return List.of();

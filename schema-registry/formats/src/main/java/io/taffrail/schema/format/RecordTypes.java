@@ -6,8 +6,8 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * The {@link TypeDescription} of each decoded record. That of a Protobuf record is its own message
- * type, which its JSON does not always reveal. For one thread.
+ * Provides the {@link TypeDescription} of each decoded record. For Protobuf, it describes the
+ * record's own message type, which its JSON does not always reveal. Not thread-safe.
  */
 public final class RecordTypes {
 
@@ -19,8 +19,7 @@ public final class RecordTypes {
 
     /**
      * Records of the same type get the same instance.
-     *
-     * @param payload what follows the schema id of a record that the schema has decoded
+     * @param payload the bytes after the schema id of a record that the schema has decoded
      */
     public String of(ParsedSchema schema, ByteBuffer payload) {
         if (!(schema.codec() instanceof ProtoCodec codec)) {

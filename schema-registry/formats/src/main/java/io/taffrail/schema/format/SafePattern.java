@@ -4,21 +4,21 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 /**
- * A regular expression of a schema, found anywhere in a text. RE2 needs no more than linear time,
- * and lacks some things that schemas use, such as {@code (?!…)}: those go to Java's own engine,
- * which is stopped when it takes too long.
+ * A schema's regular expression, matched anywhere in a text. RE2 runs in linear time, but lacks
+ * some features that schemas use, such as {@code (?!…)}. Those patterns use Java's engine, which is
+ * stopped if it takes too long.
  */
 interface SafePattern {
 
     double COPIES_MAX = 100_000;
 
-    /** Its last number, as that of {@code {2,5}}. */
+    /** Captures the last number of a repetition such as {@code {2,5}}. */
     java.util.regex.Pattern REPETITION =
             java.util.regex.Pattern.compile("\\{(?:\\d{1,9},)?(\\d{1,9}),?\\}");
 
     boolean isFoundIn(String text);
 
-    /** Throws an {@link IllegalArgumentException} for what is no regular expression. */
+    /** Throws an {@link IllegalArgumentException} if the pattern is invalid. */
     static SafePattern of(String pattern) {
         return compile(EcmaPatterns.forJava(pattern));
     }
@@ -35,7 +35,10 @@ interface SafePattern {
         }
     }
 
-    /** How often RE2 might write out a part, since it has {@code (a{100}){100}} in full. */
+    /**
+     * Estimates how many copies of a subpattern RE2 makes, because it expands {@code (a{100}){100}}
+     * in full.
+     */
     private static double copies(String regex) {
         return REPETITION
                 .matcher(regex)
@@ -56,7 +59,7 @@ interface SafePattern {
         };
     }
 
-    /** An answer would take too long. */
+    /** The match would take too long. */
     final class TooSlow extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -65,7 +68,7 @@ interface SafePattern {
         }
     }
 
-    /** A text of which only so many characters may be looked at: backtracking looks at many. */
+    /** A text that limits the number of character reads, which stops excessive backtracking. */
     final class Counted implements CharSequence {
 
         private static final int LOOKS_AT_LEAST = 100_000;

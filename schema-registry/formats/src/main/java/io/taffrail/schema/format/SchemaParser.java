@@ -2,7 +2,7 @@ package io.taffrail.schema.format;
 
 import java.util.List;
 
-/** Parses schemas of all languages. */
+/** Parses schemas of all types. */
 public final class SchemaParser {
 
     private SchemaParser() {}
@@ -13,8 +13,8 @@ public final class SchemaParser {
     }
 
     /**
-     * For a schema that is registered: an older registry may have accepted what {@link #parse}
-     * refuses, and records were written with it.
+     * For a schema that is already registered: an older registry may have accepted a schema that
+     * {@link #parse} rejects, and records were written with it.
      */
     public static ParsedSchema parseRegistered(SchemaSource source) throws InvalidSchema {
         return parse(source, false);

@@ -4,13 +4,12 @@ import io.taffrail.schema.SchemaType;
 import java.util.List;
 
 /**
- * A schema as text, with all that it uses.
- *
- * @param references the schemas that it and they name, each behind those that it needs itself
+ * The text of a schema, with its references.
+ * @param references the direct and transitive references, each after its own dependencies
  */
 public record SchemaSource(SchemaType type, String text, List<NamedText> references) {
 
-    /** A schema under the name by which others use it. */
+    /** A schema and the name by which other schemas refer to it. */
     public record NamedText(String name, String text) {}
 
     public SchemaSource {

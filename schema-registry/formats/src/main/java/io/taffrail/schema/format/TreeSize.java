@@ -12,12 +12,12 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 
 /**
- * Estimates the heap that a record takes as a tree of objects, before it is built. The libraries
+ * Estimates the heap size of a record as an object tree, before the tree is built. The libraries
  * for JSON Schema and Protobuf work only on whole trees.
  */
 final class TreeSize {
 
-    /** Shorter records cannot yield a large tree, and are spared the pass. */
+    /** Shorter records cannot yield a large tree, so they are not scanned. */
     private static final int MEASURED_BYTES_MIN = 16 * 1024;
 
     private static final int CONTAINER_BYTES = 160;
@@ -118,7 +118,7 @@ final class TreeSize {
         return TEXT_BYTES + (field.isPackable() ? (long) NUMBER_BYTES * length / valueBytes : 0);
     }
 
-    /** For bytes of an unknown type, each two of which may be a message. */
+    /** The worst case for bytes of an unknown type: every two bytes may be a message. */
     private static long worst(int length) {
         return MESSAGE_BYTES * (length / 2 + 1L);
     }

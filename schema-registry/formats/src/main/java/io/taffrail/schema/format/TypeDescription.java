@@ -51,7 +51,7 @@ public final class TypeDescription {
         this.depthMax = depthMax;
     }
 
-    /** The description as JSON. Callers cache it, because it is built anew for each call. */
+    /** The description as JSON. Callers cache it, because each call rebuilds it. */
     public static String of(ParsedSchema schema) {
         Function<TypeDescription, ObjectNode> root =
                 switch (schema) {
@@ -78,8 +78,7 @@ public final class TypeDescription {
     }
 
     /**
-     * A type with parts, unless it is too deep.
-     *
+     * Describes a container type, unless it is nested too deeply.
      * @param identity equal wherever the same definition is used
      */
     ObjectNode nested(Object identity, Supplier<ObjectNode> type) {

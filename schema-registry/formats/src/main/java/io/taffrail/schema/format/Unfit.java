@@ -5,7 +5,10 @@ import java.util.stream.Collectors;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** A value that does not fit its type, on its way up to the record: each level adds its place. */
+/**
+ * A value does not match its type. As the exception propagates to the record, each level adds its
+ * path segment.
+ */
 final class Unfit extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -23,7 +26,7 @@ final class Unfit extends Exception {
         this.expected = expected;
     }
 
-    /** That the value at which the parser stands is not what is expected. */
+    /** Creates the error for the parser's current value. */
     static Unfit at(JsonParser json, String expected) {
         return new Unfit(describe(json), expected);
     }
@@ -56,7 +59,7 @@ final class Unfit extends Exception {
         return text.length() <= GIVEN_CHARS_MAX ? text : text.substring(0, GIVEN_CHARS_MAX) + "…";
     }
 
-    /** For messages: some of these names. */
+    /** Lists the first of the names, for messages. */
     static String oneOf(List<String> names) {
         String all = names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", "));
         return names.size() == 1
@@ -64,7 +67,7 @@ final class Unfit extends Exception {
                 : "one of " + all + (names.size() > NAMES_SHOWN_MAX ? ", …" : "");
     }
 
-    /** The same, seen from a record that has the value in this member. */
+    /** Prepends the name of the enclosing field to the path. */
     Unfit within(String member) {
         boolean isWhole = place.isEmpty() || place.startsWith("[");
         place = cut(member) + (isWhole ? "" : ".") + place;

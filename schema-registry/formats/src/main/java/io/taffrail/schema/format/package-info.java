@@ -1,6 +1,6 @@
 /**
- * Schemas in their languages: parsed, compared, and used to turn records into JSON and back. Parsed
- * schemas are immutable, and any thread uses them.
+ * Parses and compares Avro, JSON and Protobuf schemas, and converts their records to and from JSON.
+ * Parsed schemas are immutable and thread-safe.
  */
 @NullMarked
 package io.taffrail.schema.format;

@@ -21,7 +21,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Writes what values are as an Avro schema. For one schema, whose types share their names. */
+/**
+ * Writes inferred types as an Avro schema. An instance writes one schema, whose type names must be
+ * unique.
+ */
 final class AvroWriter {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -34,14 +37,14 @@ final class AvroWriter {
     private final Set<String> taken = new HashSet<>();
     private final Notes notes = new Notes();
 
-    /** What the schema does not keep. */
+    /** Notes on information that the schema does not preserve. */
     Notes notes() {
         return notes;
     }
 
     /**
-     * @param name of the record, in any characters
-     * @throws NoSuggestion when Avro cannot say it
+     * @param name the record name, which may contain any characters
+     * @throws NoSuggestion if Avro cannot express the type
      */
     JsonNode write(Value value, String name) throws NoSuggestion {
         return write(value, false, typeName("", name), "");
@@ -119,7 +122,7 @@ final class AvroWriter {
 
     private JsonNode record(Members members, String name, String path) throws NoSuggestion {
         String own = name;
-        // In a union, a field with the name of the record would be taken for the record's type.
+        // In a union, a field with the record's name would be mistaken for the record's type name.
         for (int i = 2; members.byName().containsKey(own) || !taken.add(own); i++) {
             own = name + i;
         }
@@ -147,7 +150,8 @@ final class AvroWriter {
     }
 
     /**
-     * Such as {@code ShippingAddress} for {@code shipping_address}; with the outer name if taken.
+     * Such as {@code ShippingAddress} for {@code shipping_address}, prefixed with the outer name if
+     * it is taken.
      */
     private String typeName(String outer, String text) {
         var name = new StringBuilder();

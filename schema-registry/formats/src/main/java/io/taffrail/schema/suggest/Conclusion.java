@@ -17,23 +17,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Decides what the values of a place are, and says where that could be decided otherwise. */
+/** Infers the type of the values at each path, and notes where the choice is uncertain. */
 final class Conclusion {
 
     /**
-     * Names such as 42, 2026-01-31, c-1001, a UUID or an address, which no one gives to a field.
+     * Keys that are data rather than field names, such as 42, 2026-01-31, c-1001, a UUID or an
+     * address.
      */
     private static final Pattern DATA_NAME =
             Pattern.compile(
                     "\\d[\\w.:+-]*|\\p{Alpha}{1,12}[-:#]\\d+|.*[@/].*|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /** With fewer names, all are taken for fields unless they look like data. */
+    /** With fewer keys, all are treated as fields unless they look like data. */
     private static final int NAMES_MIN = 10;
 
-    /** So many times as many names as one object has are too many for fields. */
+    /** Keys suggest a map if there are this many times more in total than in an average object. */
     private static final int NAMES_PER_OBJECT = 4;
 
-    /** From this share of the texts on, the others may be faults. */
+    /** If at least this fraction of the strings has a format, the others may be errors. */
     private static final double NEARLY = 0.9;
 
     private final Notes notes;
@@ -100,7 +101,7 @@ final class Conclusion {
         return String.join(", ", parts);
     }
 
-    /** All must have the same form; where nearly all have it, the others may be faults. */
+    /** All strings must have the same format. If nearly all do, a note reports the exceptions. */
     private Text text(Shape shape, String path) {
         for (Map.Entry<TextForm, Integer> each : shape.forms.entrySet()) {
             int count = each.getValue();
@@ -143,7 +144,7 @@ final class Conclusion {
                 && shape.members.keySet().stream().allMatch(DATA_NAME.asMatchPredicate());
     }
 
-    /** Whether there are many names for values of one kind, each in few of the objects. */
+    /** Whether there are many keys with values of one kind, each in only a few of the objects. */
     private boolean hasManyNames(Shape shape, String path) {
         int names = shape.members.size();
         long values = 0;

@@ -18,12 +18,12 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds a schema that given records fit. It is checked with the codec that will write them, so that
- * what is suggested can be used.
+ * Infers a schema that the given records match. The result is verified with the codec that will
+ * write them, so that the suggestion is usable.
  */
 public final class Inference {
 
-    /** Deeper records are read by people with trouble, and by recursion too. */
+    /** Deeper records are hard to read, and to process recursively. */
     private static final int DEPTH_MAX = 60;
 
     private static final JsonMapper JSON =
@@ -42,10 +42,9 @@ public final class Inference {
     private final List<byte[]> records = new ArrayList<>();
 
     /**
-     * Takes a record into account.
-     *
-     * @param record must not change afterwards
-     * @return false when it is not JSON, and is left out
+     * Adds a record to the sample.
+     * @param record must not be modified afterwards
+     * @return false if it is not JSON, and is skipped
      */
     public boolean add(byte[] record) {
         try {
@@ -61,16 +60,16 @@ public final class Inference {
         }
     }
 
-    /** How many records it has. */
+    /** The number of records added. */
     public int records() {
         return records.size();
     }
 
     /**
-     * @param name of what the records are, such as that of their topic
-     * @param wanted the language, or null for Avro where it can say what the records are, and
-     *     otherwise JSON Schema
-     * @throws NoSuggestion without records, or when that language cannot say what they are
+     * @param name a name for the records, such as that of their topic
+     * @param wanted the schema type, or null for Avro if it can express the records, and JSON
+     * Schema otherwise
+     * @throws NoSuggestion if there are no records, or the schema type cannot express them
      */
     public Suggestion suggest(String name, @Nullable SchemaType wanted) throws NoSuggestion {
         if (records.isEmpty()) {

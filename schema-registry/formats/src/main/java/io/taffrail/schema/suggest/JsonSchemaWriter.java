@@ -17,8 +17,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes what values are as a JSON Schema. Objects are closed: only so can a later version add a
- * field and still read the records of this one.
+ * Writes inferred types as a JSON Schema. Objects are closed, because only then can a later version
+ * add a field and still read this version's records.
  */
 final class JsonSchemaWriter {
 
@@ -33,7 +33,7 @@ final class JsonSchemaWriter {
     }
 
     /**
-     * The rules of each type hold for values of that type only, so they stand beside each other.
+     * The constraints of each type apply only to values of that type, so they can share one object.
      */
     private static ObjectNode schema(Value value) {
         List<ValueType> types =
@@ -102,7 +102,7 @@ final class JsonSchemaWriter {
                 rules.put("additionalProperties", false);
             }
             case Unknown _, Bool _, Whole _, Fraction _, Several _ -> {
-                // Their names say it all.
+                // The type name is sufficient.
             }
         }
     }

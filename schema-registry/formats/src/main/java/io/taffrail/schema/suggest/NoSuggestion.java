@@ -1,6 +1,6 @@
 package io.taffrail.schema.suggest;
 
-/** There is no schema to suggest; the message says why, and what helps. */
+/** No schema can be suggested. The message gives the reason and a remedy. */
 public final class NoSuggestion extends Exception {
 
     private static final long serialVersionUID = 1L;

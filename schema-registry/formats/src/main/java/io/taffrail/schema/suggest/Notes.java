@@ -3,7 +3,7 @@ package io.taffrail.schema.suggest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an inference was not sure of, in sentences for people. */
+/** Human-readable notes on the uncertain parts of an inference. */
 final class Notes {
 
     private static final int SHOWN_MAX = 20;

@@ -8,10 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What the records have at one place, counted. */
+/** Statistics of the values that the records have at one path. */
 final class Shape {
 
-    /** An object with more names has names that are data. */
+    /** An object with more keys is treated as a map. */
     private static final int NAMES_MAX = 1_000;
 
     int values;
@@ -23,21 +23,21 @@ final class Shape {
     int lists;
     int objects;
 
-    /** The digits of the longest number that 64 bits cannot hold, or 0. */
+    /** The digit count of the longest integer that does not fit in 64 bits, or 0. */
     int digits;
 
     boolean isTooLarge;
     int fractionDigits;
 
-    /** That of the first time that is not in UTC. */
+    /** The offset of the first time that is not in UTC. */
     @Nullable String offset;
 
     final Map<TextForm, Integer> forms = new EnumMap<>(TextForm.class);
 
-    /** By name, in the order in which they came; empty when there are too many. */
+    /** By name, in order of first appearance; empty if there are too many. */
     final Map<String, Shape> members = new LinkedHashMap<>();
 
-    /** All members together, once there are too many names. */
+    /** All fields merged, once there are too many names. */
     @Nullable Shape anyMember;
 
     @Nullable Shape items;
@@ -94,7 +94,7 @@ final class Shape {
         return anyMember == null ? members.computeIfAbsent(name, _ -> new Shape()) : anyMember;
     }
 
-    /** As if all that the places have was at one. */
+    /** Merges the statistics of several paths. */
     static Shape together(Collection<Shape> places) {
         var all = new Shape();
         places.forEach(all::addAll);
@@ -133,7 +133,7 @@ final class Shape {
         return wholes + fractions;
     }
 
-    /** How many kinds of values there are, without null. */
+    /** The number of distinct kinds of values, excluding null. */
     int kinds() {
         int kinds = 0;
         for (int count : new int[] {booleans, numbers(), texts, lists, objects}) {

@@ -4,11 +4,10 @@ import io.taffrail.schema.SchemaType;
 import java.util.List;
 
 /**
- * A schema that all the records fit.
- *
- * @param text of the schema
- * @param records how many it was made from
- * @param notes what it was not sure of
+ * A schema that all the records match.
+ * @param text the schema text
+ * @param records the number of records it was inferred from
+ * @param notes the uncertain parts of the inference
  */
 public record Suggestion(SchemaType type, String text, int records, List<String> notes) {
 

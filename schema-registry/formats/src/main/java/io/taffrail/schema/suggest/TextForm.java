@@ -8,9 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a text can be beside a text. Times are those of ISO 8601 with all their parts (RFC 3339).
- */
+/** The formats that are recognized in strings. Times must be complete ISO 8601 times (RFC 3339). */
 enum TextForm {
     UUID("UUIDs"),
     MOMENT("times"),
@@ -27,7 +25,7 @@ enum TextForm {
             Pattern.compile(
                     "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.(\\d{1,9}))?(Z|[+-]\\d\\d:\\d\\d)?");
 
-    /** Nanoseconds in 64 bits begin and end near these years. */
+    /** The approximate range of years that 64-bit nanoseconds can represent. */
     private static final int NANOS_YEAR_MIN = 1700;
 
     private static final int NANOS_YEAR_MAX = 2200;
@@ -80,7 +78,7 @@ enum TextForm {
         return isCountable ? (isLocal ? LOCAL_TIME : MOMENT) : null;
     }
 
-    /** How many digits a time has behind its seconds. */
+    /** The number of fractional-second digits in a time. */
     static int fractionDigits(String time) {
         Matcher parts = TIME.matcher(time);
         String digits = parts.matches() ? parts.group(1) : null;

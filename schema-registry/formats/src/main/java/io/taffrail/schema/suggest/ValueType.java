@@ -4,28 +4,28 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a value is, as far as the records show it. Each language has its own way to write it. */
+/** The inferred type of a value, independent of the schema language. */
 sealed interface ValueType {
 
-    /** Only null was there, or nothing at all. */
+    /** Only null was seen, or no value at all. */
     record Unknown() implements ValueType {}
 
     record Bool() implements ValueType {}
 
     /**
-     * @param digits how many it needs where 64 bits are too few; otherwise 0
+     * @param digits the digits required if 64 bits are not enough; otherwise 0
      */
     record Whole(int digits) implements ValueType {}
 
     /**
-     * @param isTooLarge whether some are beyond what a double can have
+     * @param isTooLarge whether some values exceed the range of a double
      */
     record Fraction(boolean isTooLarge) implements ValueType {}
 
     /**
-     * @param form what all of them are, or null for any text
-     * @param fractionDigits the most that a time has behind its seconds
-     * @param offset from UTC that one of the times has; null when none has any
+     * @param form the format of all values, or null for arbitrary text
+     * @param fractionDigits the maximum number of fractional-second digits
+     * @param offset the UTC offset of one of the times, or null if none has one
      */
     record Text(@Nullable TextForm form, int fractionDigits, @Nullable String offset)
             implements ValueType {
@@ -35,13 +35,13 @@ sealed interface ValueType {
 
     record Items(Value value) implements ValueType {}
 
-    /** An object whose names are data. */
+    /** A map: an object whose keys are data. */
     record Entries(Value value) implements ValueType {}
 
-    /** An object whose names are those of fields, in the order in which they came. */
+    /** An object whose keys are field names, in order of first appearance. */
     record Members(Map<String, Member> byName) implements ValueType {}
 
-    /** Values of several kinds, at least two. */
+    /** A union of at least two kinds of values. */
     record Several(List<ValueType> types) implements ValueType {}
 
     record Value(ValueType type, boolean mayBeNull) {}

@@ -4,18 +4,18 @@ import io.taffrail.schema.RegistryEntry;
 import io.taffrail.schema.RegistryImage;
 import java.util.List;
 
-/** A request that may change what is registered. It may be decided more than once. */
+/** A request that may change the registry. It may be decided more than once. */
 @FunctionalInterface
 public interface Change<T> {
 
     /**
-     * @throws Refusal when it is refused
+     * @throws Refusal if the change is rejected
      */
     Decision<T> decide(RegistryImage image, long nowMs);
 
     /**
-     * @param entries what is written; none when there is nothing to change
-     * @param answer for the sender, once the entries are in the log
+     * @param entries the entries to write; empty if nothing changes
+     * @param answer the result for the caller, once the entries are in the log
      */
     record Decision<T>(List<RegistryEntry> entries, T answer) {
 

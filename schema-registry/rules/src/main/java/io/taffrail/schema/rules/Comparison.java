@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Whether a schema may follow others. */
+/** Checks a schema's compatibility with earlier versions. */
 public final class Comparison {
 
     private final Parsing parsing;
@@ -21,9 +21,9 @@ public final class Comparison {
     }
 
     /**
-     * What speaks against it; empty when nothing does.
-     *
-     * @param versions that it follows, the oldest first; only those of its group are compared
+     * Returns the incompatibilities; empty if there are none.
+     * @param versions the earlier versions, oldest first; only those in its compatibility group are
+     * compared
      */
     public List<String> objections(
             RegistryImage image,

@@ -18,15 +18,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes versions and subjects: first softly, after which their ids still read records, and then
- * for good.
+ * Deletes versions and subjects. A soft delete, after which their ids can still be used to read
+ * records, must precede a permanent delete.
  */
 public final class Deletions {
 
     private Deletions() {}
 
     /**
-     * @param wanted null for the newest
+     * @param wanted null for the latest version
      */
     public static Change<Integer> version(
             String subject, @Nullable Integer wanted, boolean isPermanent) {
@@ -69,7 +69,7 @@ public final class Deletions {
         return schema;
     }
 
-    /** Answers with the versions that it has deleted. */
+    /** Returns the deleted versions. */
     public static Change<List<Integer>> subject(String subject, boolean isPermanent) {
         return (image, _) -> {
             Collection<RegisteredSchema> all = image.versions(subject).values();
@@ -92,14 +92,15 @@ public final class Deletions {
                 return new Decision<>(removal(image, versions), answer);
             }
             List<RegistryEntry> entries = new ArrayList<>();
-            // Compaction keeps only this record, so it must cover what earlier ones deleted.
+            // Compaction keeps only this record, so it must cover the versions that earlier records
+            // deleted.
             entries.add(new SubjectDeleted(subject, image.versions(subject).lastKey()));
             entries.addAll(withoutSettings(image, subject));
             return new Decision<>(entries, answer);
         };
     }
 
-    /** A context goes when it has no subjects left. */
+    /** A context can be deleted only when it has no subjects. */
     public static Change<String> context(String context) {
         return (image, _) -> {
             boolean isUsed =
@@ -140,7 +141,7 @@ public final class Deletions {
     private static List<RegistryEntry> removal(
             RegistryImage image, List<RegisteredSchema> schemas) {
         List<RegistryEntry> entries = new ArrayList<>();
-        // First, so that no id comes back however much of this is read.
+        // Written first, so that no id is reused even if only some of these entries are read.
         entries.add(new IdsReserved(image.lastIds()));
         schemas.forEach(each -> entries.add(new SchemaRemoved(each.subject(), each.version())));
         return entries;

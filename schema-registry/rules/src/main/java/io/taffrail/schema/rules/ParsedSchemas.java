@@ -7,13 +7,13 @@ import io.taffrail.schema.format.SchemaSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Remembers the schemas that were parsed last, since the same ones come again and again. */
+/** Caches recently parsed schemas, because the same ones are parsed repeatedly. */
 public final class ParsedSchemas implements Parsing.Parser {
 
     private static final int REMEMBERED_MAX = 1_000;
 
     /**
-     * @param isNew whether it was held to the rules for new schemas
+     * @param isNew whether it was validated with the rules for new schemas
      */
     private record Key(SchemaSource source, boolean isNew) {}
 

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Parses schemas together with those that they refer to. */
+/** Parses schemas together with their references. */
 public final class Parsing {
 
-    /** Turns a source into a schema; it may remember what it has parsed. */
+    /** Parses a source. Implementations may cache the result. */
     @FunctionalInterface
     public interface Parser {
         ParsedSchema parse(SchemaSource source) throws InvalidSchema;
 
-        /** The same for a schema that an older registry may have accepted with less care. */
+        /** Parses a schema that an older, more lenient registry may have accepted. */
         default ParsedSchema parseRegistered(SchemaSource source) throws InvalidSchema {
             return parse(source);
         }
@@ -38,13 +38,13 @@ public final class Parsing {
         this.parser = parser;
     }
 
-    /** A schema that is registered. */
+    /** Parses a registered schema. */
     public ParsedSchema parse(RegistryImage image, RegisteredSchema schema) {
         return parseRegistered(image, Subject.parse(schema.subject()).context(), schema.content());
     }
 
     /**
-     * Whether it is the same definition. Avro's serializers send theirs with the references
+     * Whether the definitions are equal. Avro serializers send their schema with the references
      * inlined.
      */
     boolean hasDefinition(RegistryImage image, RegisteredSchema schema, SchemaContent sent) {
@@ -63,7 +63,9 @@ public final class Parsing {
         }
     }
 
-    /** A schema that may be registered, and is not about to be. */
+    /**
+     * Leniently parses a schema that may already be registered, and is not being registered now.
+     */
     ParsedSchema parseRegistered(RegistryImage image, String context, SchemaContent content) {
         try {
             return parser.parseRegistered(source(image, context, content));
@@ -73,8 +75,8 @@ public final class Parsing {
     }
 
     /**
-     * @param context in which the names of subjects are meant
-     * @throws Refusal when it or a reference is none
+     * @param context the context in which subject names are resolved
+     * @throws Refusal if the schema or a reference is invalid
      */
     public ParsedSchema parse(RegistryImage image, String context, SchemaContent content) {
         try {
@@ -95,7 +97,7 @@ public final class Parsing {
                 "Invalid schema of type " + content.type() + ", details: " + e.getMessage());
     }
 
-    /** Each behind those that it needs itself, and once, whatever names it. */
+    /** Collects each reference once, after its own dependencies. */
     private static void gather(
             RegistryImage image,
             String context,

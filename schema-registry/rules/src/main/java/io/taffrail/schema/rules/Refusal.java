@@ -3,7 +3,7 @@ package io.taffrail.schema.rules;
 import io.taffrail.schema.RegisteredSchema;
 import java.util.List;
 
-/** A request that the registry refuses. It has no stack trace. */
+/** The registry has rejected a request. The exception has no stack trace. */
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -37,7 +37,7 @@ public final class Refusal extends RuntimeException {
         this.code = code;
     }
 
-    /** The status, followed by two digits. */
+    /** The HTTP status, followed by two digits. */
     public int code() {
         return code;
     }
@@ -151,7 +151,7 @@ public final class Refusal extends RuntimeException {
         return new Refusal(NOT_PERMITTED, why);
     }
 
-    /** Names ids, because the caller may not be authorized to describe the subjects. */
+    /** Lists ids, because the caller may not be authorized to describe the subjects. */
     static Refusal referenced(
             String subject, int version, List<RegisteredSchema> users, boolean isPermanent) {
         return new Refusal(
@@ -193,7 +193,7 @@ public final class Refusal extends RuntimeException {
         return new Refusal(STORE, "Error in the backend data store: " + why);
     }
 
-    /** It is not known whether the change was made. */
+    /** It is unknown whether the change was applied. */
     public static Refusal timeout(String why) {
         return new Refusal(TIMEOUT, "The operation timed out: " + why);
     }

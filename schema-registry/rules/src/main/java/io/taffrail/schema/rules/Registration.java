@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a schema the next version of a subject. A schema that the subject has already keeps its
- * version, and one that another subject has keeps its id.
+ * Registers a schema as the next version of a subject. A schema that the subject already has keeps
+ * its version, and a schema that another subject has keeps its id.
  */
 public final class Registration implements Change<RegisteredSchema> {
 
@@ -35,7 +35,7 @@ public final class Registration implements Change<RegisteredSchema> {
     private final boolean isNormalized;
 
     /**
-     * @param isNormalized whether the sender wants the schema in its normal form
+     * @param isNormalized whether the client requests normalization
      */
     public Registration(
             Parsing parsing, Subject subject, SchemaRequest request, boolean isNormalized) {
@@ -89,7 +89,7 @@ public final class Registration implements Change<RegisteredSchema> {
             if (!objections.isEmpty()) {
                 throw Refusal.incompatible(name, objections);
             }
-            // The number distinguishes a requested version from an equal one.
+            // The version number distinguishes a requested version from an identical earlier one.
             if (contract.hasVersion() || same.stream().anyMatch(contract::isSameAs)) {
                 contract = contract.withVersion(version);
             }
@@ -133,7 +133,7 @@ public final class Registration implements Change<RegisteredSchema> {
         }
     }
 
-    /** Without a text, it is the newest schema with other metadata or rules. */
+    /** A request without a text means the latest schema with different metadata or rules. */
     private SchemaRequest completed(@Nullable RegisteredSchema latest) {
         if (request.hasText() || latest == null) {
             return request;
@@ -150,7 +150,8 @@ public final class Registration implements Change<RegisteredSchema> {
 
     private ParsedSchema parse(
             RegistryImage image, SchemaContent content, Mode mode, boolean normalizes) {
-        // Records were written with an imported schema, even if it is invalid by today's rules.
+        // Records were written with an imported schema, even if it is invalid under the current
+        // rules.
         ParsedSchema parsed =
                 mode == Mode.IMPORT
                         ? parsing.parseRegistered(image, subject.context(), content)
@@ -168,9 +169,8 @@ public final class Registration implements Change<RegisteredSchema> {
     }
 
     /**
-     * Serializers register their schema at every start, mostly without its metadata and rules.
-     *
-     * @param candidates the newest first
+     * Serializers register their schema at every start, usually without its metadata and rules.
+     * @param candidates newest first
      */
     private @Nullable RegisteredSchema registered(
             List<RegisteredSchema> candidates,
@@ -254,7 +254,7 @@ public final class Registration implements Change<RegisteredSchema> {
             entries.add(new ContextWritten(subject.context(), false));
         }
         entries.add(new SchemaWritten(schema));
-        // Its id reads old records by the new version from now on.
+        // The new version has the same id, so it replaces the deleted ones for reading old records.
         for (RegisteredSchema each : image.versions(schema.subject()).values()) {
             if (each.isDeleted()
                     && each.id() == schema.id()

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what is registered, by its text or by its id. */
+/** Finds registered schemas by text or by id. */
 public final class SchemaLookup {
 
     private final Parsing parsing;
@@ -19,7 +19,7 @@ public final class SchemaLookup {
         this.parsing = parsing;
     }
 
-    /** The schema that a client has sent, in the form in which the subject keeps its schemas. */
+    /** Parses a client's schema into the form in which the subject stores its schemas. */
     public ParsedSchema parse(
             RegistryImage image, Subject subject, SchemaRequest request, boolean isNormalized) {
         SubjectConfig config = Scope.config(image, subject.text());
@@ -33,8 +33,7 @@ public final class SchemaLookup {
 
     /**
      * The version of the subject that has this text.
-     *
-     * @throws Refusal when there is none
+     * @throws Refusal if there is none
      */
     public RegisteredSchema find(
             RegistryImage image,
@@ -65,10 +64,9 @@ public final class SchemaLookup {
     }
 
     /**
-     * The schema with that id, or null. Without a context it is looked for in the default one, and
-     * then in the others.
-     *
-     * @param within the context, or a subject that should have it; null for any
+     * The schema with the id, or null. Without a context, the default context is searched first,
+     * and then the others.
+     * @param within the context, or a preferred subject; null for any
      */
     public static @Nullable RegisteredSchema byId(
             RegistryImage image, int id, @Nullable Subject within) {
@@ -88,7 +86,7 @@ public final class SchemaLookup {
         return first;
     }
 
-    /** All contexts, the default one first. */
+    /** All contexts, starting with the default context. */
     public static List<String> contexts(RegistryImage image) {
         List<String> contexts = new ArrayList<>();
         contexts.add(Subject.DEFAULT_CONTEXT);

@@ -12,10 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A schema as a client sends it.
- *
- * @param text may be missing, where only metadata or rules of the newest version change
- * @param id that it shall have, in import mode
- * @param version that it shall get
+ * @param text may be null if only the metadata or rules of the latest version change
+ * @param id the requested id, in import mode
+ * @param version the requested version
  */
 public record SchemaRequest(
         @Nullable String text,
@@ -38,7 +37,10 @@ public record SchemaRequest(
         return new DataContract(metadata, ruleSet);
     }
 
-    /** The same with the latest versions in place of -1, for a schema of that subject. */
+    /**
+     * Returns a copy in which references to version -1 are pinned to the latest versions, for a
+     * schema of the given subject.
+     */
     SchemaRequest pinned(RegistryImage image, Subject user) {
         List<Reference> pinned =
                 references.stream().map(each -> pin(image, user.text(), each)).toList();
@@ -67,7 +69,7 @@ public record SchemaRequest(
     }
 
     /**
-     * @throws Refusal without a text
+     * @throws Refusal if there is no text
      */
     SchemaContent content() {
         if (text == null || text.isBlank()) {

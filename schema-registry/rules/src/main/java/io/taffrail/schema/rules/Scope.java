@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which settings hold for a subject: its own, then those of its context (for the default context
- * those of the registry), then the global ones, then the defaults.
+ * Resolves the settings of a subject. In order of precedence: its own, those of its context (or of
+ * the registry, for the default context), the global ones, and the defaults.
  */
 public final class Scope {
 
@@ -24,7 +24,7 @@ public final class Scope {
 
     private Scope() {}
 
-    /** Each setting from the nearest place that has it. */
+    /** Takes each setting from the narrowest scope that has it. */
     public static SubjectConfig config(RegistryImage image, @Nullable String subject) {
         Compatibility compatibility = null;
         Boolean normalize = null;
@@ -51,7 +51,7 @@ public final class Scope {
         return modes.isEmpty() ? DEFAULT_MODE : modes.getFirst();
     }
 
-    /** The level that the registry, a context or a subject has itself. */
+    /** The settings set directly on the registry, a context or a subject. */
     public static @Nullable SubjectConfig ownConfig(RegistryImage image, @Nullable String subject) {
         SubjectConfig own = image.config(subject);
         if (subject != null) {
@@ -61,7 +61,7 @@ public final class Scope {
         return known.compatibility() == null ? known.with(DEFAULT_COMPATIBILITY) : known;
     }
 
-    /** The mode that the registry, a context or a subject has itself. */
+    /** The mode set directly on the registry, a context or a subject. */
     public static @Nullable Mode ownMode(RegistryImage image, @Nullable String subject) {
         if (image.mode(null) == Mode.READONLY_OVERRIDE) {
             return Mode.READONLY_OVERRIDE;

@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Changes settings and modes, of a subject, a context, or the whole registry (null). */
+/** Changes the settings and modes of a subject, a context, or the whole registry (null). */
 public final class SettingChanges {
 
     private SettingChanges() {}
 
-    /** What is null in the new settings stays. An empty alias, or JSON null, removes a setting. */
+    /**
+     * Settings that are null in the request are unchanged. An empty alias, or JSON null, removes a
+     * setting.
+     */
     public static Change<SubjectConfig> config(@Nullable String subject, SubjectConfig wanted) {
         return (image, _) -> {
             Deletions.requireWritable(image, subject);
@@ -42,7 +45,7 @@ public final class SettingChanges {
                 further);
     }
 
-    /** Answers with the settings that were there. */
+    /** Returns the previous settings. */
     public static Change<SubjectConfig> withoutConfig(@Nullable String subject) {
         return (image, _) -> {
             Deletions.requireWritable(image, subject);
@@ -59,7 +62,7 @@ public final class SettingChanges {
     }
 
     /**
-     * @param isForced whether to import beside schemas that are there
+     * @param isForced whether to allow an import although schemas already exist
      */
     public static Change<Mode> mode(@Nullable String subject, Mode wanted, boolean isForced) {
         return (image, _) -> {
@@ -77,7 +80,7 @@ public final class SettingChanges {
         };
     }
 
-    /** Answers with the mode that was there. */
+    /** Returns the previous mode. */
     public static Change<Mode> withoutMode(@Nullable String subject) {
         return (RegistryImage image, long _) -> {
             Mode known = image.mode(subject);
@@ -91,7 +94,7 @@ public final class SettingChanges {
         };
     }
 
-    /** The same for a context and all its subjects. */
+    /** Removes the modes of a context and all its subjects. */
     public static Change<Mode> withoutModes(@Nullable String context) {
         return (image, _) -> {
             List<RegistryEntry> entries = new ArrayList<>();

@@ -18,8 +18,8 @@ import io.taffrail.schema.rules.Change.Decision;
 import java.util.List;
 
 /**
- * The one place that keeps an id's meaning fixed. Stored records depend on their id, so every
- * change passes this check before it is written, whichever rule has decided it.
+ * Ensures that the meaning of an id never changes. Stored records depend on their id, so every
+ * change passes this check before it is written, regardless of the rule that produced it.
  */
 public final class StableIds {
 
@@ -27,8 +27,7 @@ public final class StableIds {
 
     /**
      * Decides a change.
-     *
-     * @throws Refusal if it would alter a registered id, or remove a version that one refers to
+     * @throws Refusal if it would alter a registered id, or remove a referenced version
      */
     public static <T> Decision<T> decide(Change<T> change, RegistryImage image, long nowMs) {
         Decision<T> decision = change.decide(image, nowMs);
@@ -99,7 +98,7 @@ public final class StableIds {
         }
     }
 
-    /** Each context has its own ids, so the records of a topic cannot use those of two. */
+    /** Each context has its own ids, so the records of a topic cannot use ids from two contexts. */
     private static void requireOneContext(RegistryImage image, String subject, String target) {
         String used = image.resolve(subject);
         boolean isMoved = !Subject.parse(used).context().equals(Subject.parse(target).context());
@@ -110,7 +109,7 @@ public final class StableIds {
         }
     }
 
-    /** Clients fetch references by subject, so an alias would give them another schema. */
+    /** Clients fetch references by subject, so an alias would give them a different schema. */
     private static void requireNoUsers(RegistryImage image, String subject) {
         for (RegisteredSchema each : image.versions(subject).values()) {
             if (!image.usersOf(each).isEmpty()) {

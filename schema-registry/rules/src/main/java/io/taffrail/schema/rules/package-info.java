@@ -1,6 +1,6 @@
 /**
- * What the registry decides: pure functions of what is registered and of a request. The numbers and
- * the words of refusals are those that clients of Confluent's registry know.
+ * The registry's rules: pure functions of the registry state and a request. Error codes and
+ * messages match those of Confluent's registry.
  */
 @NullMarked
 package io.taffrail.schema.rules;

@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users and what they may do. ACLs are as Confluent has them; the others have no model there, and
- * follow its form.
+ * The resources for users and permissions. ACLs match Confluent's API. The others have no
+ * counterpart there, and follow its conventions.
  */
 final class AccessResources {
 
     private AccessResources() {}
 
-    /** Who may do what with which resources. */
+    /** An ACL. */
     record AclResource(
             String kind,
             Metadata metadata,
@@ -27,13 +27,12 @@ final class AccessResources {
             @Nullable String operation,
             @Nullable String permission) {}
 
-    /** Those that were removed. */
+    /** The deleted ACLs. */
     record AclList(List<AclResource> data) {}
 
     /**
      * A user who has a password.
-     *
-     * @param mechanisms of SCRAM, by which the user can sign in
+     * @param mechanisms the SCRAM mechanisms with which the user can authenticate
      */
     record User(
             String kind,
@@ -43,10 +42,10 @@ final class AccessResources {
             List<String> mechanisms) {}
 
     /**
-     * A key by which programs sign in as a user.
-     *
-     * @param key the key itself, in the answer that makes it; null later, since no one has it
-     * @param expiresAt null when it does not end
+     * A key with which programs authenticate as a user.
+     * @param key the secret, only in the response that creates the key; null afterwards, because it
+     * is not stored
+     * @param expiresAt null if it never expires
      */
     record ApiKey(
             String kind,
@@ -69,10 +68,9 @@ final class AccessResources {
             List<String> members) {}
 
     /**
-     * How much a user may use, under Kafka's names.
-     *
-     * @param user null when it does not matter, {@code <default>} for all without a quota of their
-     *     own; the same for the others
+     * A quota, with Kafka's quota names.
+     * @param user null if the quota does not depend on the user, or {@code <default>} for all users
+     * without their own quota; likewise for the client id and IP address
      */
     record Quota(
             String kind,

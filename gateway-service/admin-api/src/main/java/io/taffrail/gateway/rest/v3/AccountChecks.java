@@ -10,7 +10,7 @@ import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.access.CredentialRights;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Principal;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +21,7 @@ final class AccountChecks {
 
     /**
      * The users with a password who may alter the cluster.
-     *
-     * @param sender whose address applies to ACLs that name a host
+     * @param sender the caller, whose address is matched against ACLs that name a host
      */
     static List<String> administrators(AccessImage access, CallerAccess sender) {
         var rules = new AccessRules(sender.rules().settings(), access);
@@ -56,7 +55,7 @@ final class AccountChecks {
      */
     static void requireNone(@Nullable String objection) {
         if (objection != null) {
-            throw Cluster.rejected(Rejection.CLUSTER_AUTHORIZATION_FAILED, objection);
+            throw Cluster.rejected(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, objection);
         }
     }
 

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What users can do for themselves, without any ACL. */
+/** Self-service operations, which require no ACL. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/account", produces = "application/json")
 @Tag(name = "users (v3)")
@@ -27,7 +27,10 @@ public final class AccountController {
         this.passwords = passwords;
     }
 
-    /** Changes the caller's password. Logins, keys and tokens derived from the old one end. */
+    /**
+     * Changes the caller's password, and revokes the logins, keys and tokens derived from the old
+     * one.
+     */
     @PostMapping("/password")
     ResponseEntity<Void> changePassword(
             @PathVariable("cluster") String clusterId, @RequestBody Requests.OwnPassword asked) {

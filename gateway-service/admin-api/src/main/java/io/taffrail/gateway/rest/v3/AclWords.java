@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** An ACL, or what selects some, as the words that Confluent's API has for its parts. */
+/** An ACL or ACL filter in the string fields of Confluent's API. */
 record AclWords(
         @JsonProperty("resource_type") @Nullable String resourceType,
         @JsonProperty("resource_name") @Nullable String resourceName,
@@ -62,7 +62,7 @@ record AclWords(
                 permission);
     }
 
-    /** Selects the ACLs that these words are about. */
+    /** The filter that the fields describe. */
     AclFilter filter() {
         return new AclFilter(
                 choice("resource_type", resourceType, ResourceKind.class),
@@ -100,7 +100,7 @@ record AclWords(
         };
     }
 
-    /** The ACL that they describe; every part must be said. */
+    /** The ACL that the fields describe. Every field must have a specific value. */
     Acl acl() {
         ResourceKind kind = choice("resource_type", resourceType, ResourceKind.class);
         Operation chosen = choice("operation", operation, Operation.class);
@@ -135,7 +135,7 @@ record AclWords(
         return value;
     }
 
-    /** Null for any. */
+    /** Returns null for ANY. */
     private static <E extends Enum<E>> @Nullable E choice(
             String name, @Nullable String value, Class<E> type) {
         String wanted = given(name, value).toUpperCase(Locale.ROOT);
@@ -160,9 +160,8 @@ record AclWords(
     }
 
     /**
-     * Where these ACLs are.
-     *
-     * @param list the address of all
+     * The URL that selects these ACLs.
+     * @param list the URL of the ACL collection
      */
     String address(String list) {
         return UriComponentsBuilder.fromUriString(list)

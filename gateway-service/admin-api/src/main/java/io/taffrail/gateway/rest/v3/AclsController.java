@@ -28,7 +28,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who may do what, as Confluent's proxy has it. Refused as there where there is no authorizer. */
+/**
+ * ACLs, as in Confluent's REST Proxy. As there, requests are rejected if no authorizer is
+ * configured.
+ */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}", produces = "application/json")
 @Tag(name = "ACLs (v3)")
@@ -49,7 +52,7 @@ public final class AclsController {
         this.cluster = cluster;
     }
 
-    /** The ACLs that the query selects; without one, all. */
+    /** Lists the ACLs that match the query, or all ACLs without a query. */
     @GetMapping("/acls")
     Listing<AclResource> list(
             HttpServletRequest request,
@@ -81,7 +84,7 @@ public final class AclsController {
                         all));
     }
 
-    /** Adds one. That it is there already is no mistake. */
+    /** Adds an ACL. Succeeds if it already exists. */
     @PostMapping("/acls")
     ResponseEntity<Void> create(
             HttpServletRequest request,
@@ -96,7 +99,7 @@ public final class AclsController {
         return ResponseEntity.created(URI.create(address)).build();
     }
 
-    /** Adds several. */
+    /** Adds several ACLs. */
     @PostMapping("/acls:batch")
     ResponseEntity<Void> createAll(
             HttpServletRequest request,
@@ -118,8 +121,8 @@ public final class AclsController {
     }
 
     /**
-     * Removes the ACLs that the query selects, and answers with them. Types, operation and
-     * permission must be said, if only as ANY.
+     * Deletes the ACLs that match the query, and returns them. The types, operation and permission
+     * are required, but may be ANY.
      */
     @DeleteMapping("/acls")
     AclList delete(

@@ -8,8 +8,8 @@ import io.taffrail.gateway.rest.v3.Resources.Metadata;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * The addresses and names of a cluster's resources, as the client that asks can reach them: behind
- * a proxy they begin with the proxy's name and path.
+ * The URLs and resource names of a cluster's resources, as seen by the requesting client. Behind a
+ * proxy, the URLs begin with the proxy's host and path.
  */
 final class Addresses {
 
@@ -25,12 +25,12 @@ final class Addresses {
         return new Addresses(ClientAddress.base(request) + "/v3/clusters", clusterId);
     }
 
-    /** The address of the list of clusters. */
+    /** The URL of the cluster list. */
     String clusters() {
         return base;
     }
 
-    /** The address of a resource; each part is escaped. */
+    /** The URL of a resource. Each path segment is escaped. */
     String of(Object... parts) {
         var address = new StringBuilder(base).append('/').append(clusterId);
         for (Object part : parts) {

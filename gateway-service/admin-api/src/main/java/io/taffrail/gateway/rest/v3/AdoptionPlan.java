@@ -14,19 +14,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which stray log becomes which partition of a topic. Pure.
- *
+ * Maps stray logs to the partitions of a topic. Pure.
  * @param logs by partition; never empty
  */
 record AdoptionPlan(String topic, NavigableMap<Integer, StrayLog> logs) {
 
-    /** Brokers shorten a topic's name to this length when they set a log aside. */
+    /** Brokers shorten a topic's name to this length when they move a stray log aside. */
     private static final int NAME_CHARS_MAX = 190;
 
     /** The partition count of a new topic comes from a directory's name or from the request. */
     private static final int PARTITIONS_MAX = 100_000;
 
-    /** One log; the topic and the partition default to those in its name. */
+    /** A plan for one log. The topic and the partition default to those in its name. */
     static AdoptionPlan ofLog(StrayLog log, @Nullable String topic, @Nullable Integer partition) {
         String name = topic == null ? log.topic() : topic;
         Integer number = partition == null ? log.partition() : partition;
@@ -43,10 +42,9 @@ record AdoptionPlan(String topic, NavigableMap<Integer, StrayLog> logs) {
     }
 
     /**
-     * The only log of each partition of the topic.
-     *
+     * A plan for all partitions of the topic, each of which must have at most one stray log.
      * @param filled partitions that have records; they are skipped, so that a request can be
-     *     repeated
+     * repeated
      */
     static AdoptionPlan ofTopic(String topic, List<StrayLog> strays, Set<Integer> filled) {
         var logs = new TreeMap<Integer, StrayLog>();

@@ -14,7 +14,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.plan.Plan;
 import io.taffrail.plan.Times;
 import jakarta.servlet.http.HttpServletRequest;
@@ -34,8 +34,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Keys by which programs sign in over HTTP, with {@code X-API-Key} or as a bearer's token. A user
- * can have own ones; for those of others the right CREATE_TOKENS is needed.
+ * API keys, with which programs authenticate over HTTP in {@code X-API-Key} or as a bearer token.
+ * Users can manage their own keys. Those of other users require the CREATE_TOKENS permission.
  */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/api-keys", produces = "application/json")
@@ -50,7 +50,7 @@ public final class ApiKeysController {
         this.cluster = cluster;
     }
 
-    /** The keys that the caller may know of, without their secrets. */
+    /** Lists the keys that the caller may see, without their secrets. */
     @GetMapping
     Listing<ApiKey> list(
             HttpServletRequest request,
@@ -67,7 +67,7 @@ public final class ApiKeysController {
                         .toList());
     }
 
-    /** Makes a key. This answer alone has it. */
+    /** Creates a key. Only this response contains its secret. */
     @PostMapping
     ResponseEntity<ApiKey> create(
             HttpServletRequest request,
@@ -105,7 +105,7 @@ public final class ApiKeysController {
             origin = Origin.NONE;
             endMs = expiresMs;
         } else if (origin.kind() == Origin.Kind.PASSWORD) {
-            // A login with a password stands for that password.
+            // A password login derives the key from the password, not from the session.
             origin = origin.withSession("");
             endMs = expiresMs;
         }
@@ -135,7 +135,7 @@ public final class ApiKeysController {
         return time == null ? NEVER : Times.instantMs(time);
     }
 
-    /** Withdraws a key. Whatever was opened with it ends within two seconds. */
+    /** Revokes a key. Connections that were opened with it are closed within two seconds. */
     @DeleteMapping("/{id}")
     ResponseEntity<Void> delete(
             @PathVariable("cluster") String clusterId, @PathVariable("id") String id) {
@@ -155,7 +155,7 @@ public final class ApiKeysController {
         // A caller is shown exactly the keys that it may revoke.
         if (cluster.answer(cluster.accessAdmin().keys(key.user())).isEmpty()) {
             throw Cluster.rejected(
-                    Rejection.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
+                    ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
                     "Not authorized: revoking another user's API key requires the CREATE_TOKENS permission for that user.");
         }
         return Plan.of("revoke_api_key", "id", id, "user_name", key.user());

@@ -10,8 +10,8 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
 
 /**
- * Reads which brokers each partition is to have: an object from partitions to brokers, as Confluent
- * has it, or a list of objects with {@code partition_id} and {@code broker_ids}.
+ * Reads a replica assignment: either an object that maps partitions to brokers, as in Confluent's
+ * API, or a list of objects with {@code partition_id} and {@code broker_ids}.
  */
 final class AssignmentsReader extends ValueDeserializer<Map<Integer, List<Integer>>> {
 

@@ -30,8 +30,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The settings of single brokers. Each broker is asked for its own, since the cluster does not know
- * what stands in its properties file.
+ * Per-broker settings. Each broker is queried directly, because the metadata does not include its
+ * properties file.
  */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/brokers", produces = "application/json")
@@ -59,7 +59,7 @@ public final class BrokerConfigsController {
                 resources(id, cluster.answer(cluster.brokers().settings(id)), addresses).toList());
     }
 
-    /** The settings of every broker that is alive. */
+    /** Lists the settings of every live broker. */
     @GetMapping("/-/configs")
     Listing<BrokerConfig> ofAllBrokers(
             HttpServletRequest request, @PathVariable("cluster") String clusterId) {
@@ -103,7 +103,7 @@ public final class BrokerConfigsController {
         return alter(clusterId, id, List.of(ConfigChanges.set(name, value)), false);
     }
 
-    /** Back to what all brokers were given, to the broker's properties file or to the default. */
+    /** Reverts to the cluster-wide value, the broker's properties file or the default. */
     @DeleteMapping("/{broker}/configs/{name}")
     ResponseEntity<Void> reset(
             @PathVariable("cluster") String clusterId,

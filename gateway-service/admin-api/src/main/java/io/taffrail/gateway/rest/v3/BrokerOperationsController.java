@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Operations for the removal of brokers: drains, and the end of a registration. */
+/** Operations for removing brokers: draining and unregistering. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/brokers", produces = "application/json")
 @Tag(name = "clusters and brokers (v3)")
@@ -40,7 +40,7 @@ public final class BrokerOperationsController {
         this.cluster = cluster;
     }
 
-    /** The progress of the drain of each registered broker, also of those without a drain. */
+    /** Lists the drain status of every registered broker, including those that are not draining. */
     @GetMapping("/-/drain")
     Listing<Drain> drains(HttpServletRequest request, @PathVariable("cluster") String clusterId) {
         MetadataImage image = cluster.image(clusterId);
@@ -64,8 +64,8 @@ public final class BrokerOperationsController {
     }
 
     /**
-     * Moves leadership away, and keeps it away until the drain ends, whether or not the broker is
-     * restarted. It goes on replicating. What it still leads, no other broker could lead.
+     * Moves leadership away from the broker until the drain ends, even across restarts. The broker
+     * keeps replicating. It remains the leader only of partitions that no other broker can lead.
      */
     @PostMapping("/{broker}/drain")
     Drain begin(
@@ -77,8 +77,8 @@ public final class BrokerOperationsController {
     }
 
     /**
-     * The broker may lead again. Leadership returns to it from time to time, or at once by an
-     * election of preferred leaders.
+     * Ends the drain. Leadership returns to the broker periodically, or immediately with a
+     * preferred leader election.
      */
     @DeleteMapping("/{broker}/drain")
     ResponseEntity<Void> end(
@@ -87,7 +87,7 @@ public final class BrokerOperationsController {
         return ResponseEntity.noContent().build();
     }
 
-    /** Forgets a broker that will not come back; one that is alive is refused. */
+    /** Unregisters a broker that will not return. Rejected if the broker is running. */
     @DeleteMapping("/{broker}")
     ResponseEntity<Void> unregister(
             @PathVariable("cluster") String clusterId, @PathVariable("broker") int id) {

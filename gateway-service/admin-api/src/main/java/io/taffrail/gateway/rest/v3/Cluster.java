@@ -25,7 +25,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -43,8 +43,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as version 3 sees it: finds the resources in a path, and waits after a change until
- * this node has seen it, so that a client reads what it has written.
+ * The v3 API's access to the cluster. It resolves the resources in a path, and waits after a change
+ * until this node has applied it, so that clients read their own writes.
  */
 public final class Cluster {
 
@@ -65,8 +65,8 @@ public final class Cluster {
         this.topics = topics;
     }
 
-    // What follows acts for the sender of the request that this thread answers, so another thread
-    // must not call it.
+    // This and the following methods act for the caller of the current thread's request, and must
+    // not be called from another thread.
 
     ClusterAdmin admin() {
         return ports.admin(caller().now());
@@ -108,7 +108,7 @@ public final class Cluster {
         return HttpCall.callerOfThread();
     }
 
-    /** Refuses a caller who may not do that. */
+    /** Rejects the request if the caller lacks the permission. */
     void require(Operation operation, ResourceKind kind, String name) {
         Rejected objection = caller().objection(operation, kind, name);
         if (objection != null) {
@@ -134,7 +134,7 @@ public final class Cluster {
         return given(metadata.known());
     }
 
-    /** The image of that cluster, which must be this one. */
+    /** The metadata image. Fails with 404 if the id is not this cluster's. */
     MetadataImage image(String clusterId) {
         MetadataImage image = image();
         if (!image.clusterId().equals(clusterId)) {
@@ -149,12 +149,12 @@ public final class Cluster {
         return image;
     }
 
-    /** The topics that the caller may know of. */
+    /** The topics that the caller may describe. */
     List<TopicImage> topics(String clusterId) {
         return topics(clusterId, Operation.DESCRIBE);
     }
 
-    /** The topics whose settings the caller may know. */
+    /** The topics whose settings the caller may describe. */
     List<TopicImage> topicsWithSettings(String clusterId) {
         return topics(clusterId, Operation.DESCRIBE_CONFIGS);
     }
@@ -167,7 +167,8 @@ public final class Cluster {
     }
 
     TopicImage topic(String clusterId, String name) {
-        // First, so that no one learns which topics there are. Settings have a right of their own.
+        // Authorize first, so that the error does not reveal which topics exist. DESCRIBE_CONFIGS
+        // is a separate permission that also suffices.
         boolean isKnownBySettings =
                 caller().now().allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, name);
         if (!isKnownBySettings) {
@@ -176,12 +177,12 @@ public final class Cluster {
         return existing(clusterId, name);
     }
 
-    /** Refuses a caller who may not know the settings of that topic, whether it exists or not. */
+    /** Rejects a caller who may not describe the topic's settings, whether or not it exists. */
     void requireSettings(String topic) {
         require(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, topic);
     }
 
-    /** The topic for a caller who has just created it, and so knows of it. */
+    /** Looks up a topic without authorization, for a caller who has just created it. */
     TopicImage existing(String clusterId, String name) {
         TopicImage topic = image(clusterId).topic(name);
         if (topic == null) {
@@ -207,7 +208,7 @@ public final class Cluster {
         return partition;
     }
 
-    /** A registered broker, alive or not. */
+    /** A registered broker, fenced or not. */
     NodeImage broker(String clusterId, int id) {
         NodeImage node = image(clusterId).node(id);
         if (node == null || node.role() != NodeRole.BROKER) {
@@ -217,8 +218,8 @@ public final class Cluster {
     }
 
     /**
-     * A broker, alive or not, or a gateway that Kafka's clients see as one: it coordinates groups,
-     * and has settings.
+     * A registered broker, or a gateway that Kafka clients see as a broker, because it coordinates
+     * groups and has settings.
      */
     NodeImage brokerOrCoordinator(String clusterId, int id) {
         return isCoordinator(image(clusterId), id)
@@ -232,8 +233,8 @@ public final class Cluster {
     }
 
     /**
-     * The id under which clients know the node: of several in one process they see one. Null when
-     * they cannot reach it.
+     * The id by which clients know the node. Nodes that share a process appear as one. Null if
+     * clients cannot reach it.
      */
     static @Nullable Integer shownAs(MetadataImage image, int id) {
         NodeImage node = image.node(id);
@@ -241,17 +242,17 @@ public final class Cluster {
         return shown == null ? null : shown.node().id();
     }
 
-    /** Waits for the controller's answer. */
+    /** Waits for the controller's response. */
     void carryOut(CompletableFuture<Answer<Done>> change) {
         answer(change);
     }
 
-    /** Waits for the controller's answer, and gives what it says. */
+    /** Waits for the response and returns its value. */
     <T> T answer(CompletableFuture<Answer<T>> asked) {
         return given(asked.join());
     }
 
-    /** What was answered; a refusal goes to the client. */
+    /** Returns the value, or throws the rejection as an error response. */
     static <T> T given(Answer<T> answer) {
         return switch (answer) {
             case Answer.Given<T> given -> given.value();
@@ -260,7 +261,7 @@ public final class Cluster {
         };
     }
 
-    /** Waits for the controller's answer and then until it shows here. */
+    /** Waits for the controller's response, and then until the change is visible on this node. */
     void carryOut(CompletableFuture<Answer<Done>> change, Predicate<MetadataImage> shown) {
         carryOut(change);
         awaitShown(shown);
@@ -268,8 +269,7 @@ public final class Cluster {
 
     /**
      * Changes settings, or only validates the change. Supports dry runs and plan ids.
-     *
-     * @param resource what they are settings of
+     * @param resource the resource that the settings belong to
      */
     void alter(ConfigResource resource, List<ConfigChange> changes, boolean isOnlyChecked) {
         alter(
@@ -292,7 +292,7 @@ public final class Cluster {
         }
     }
 
-    /** Waits until a change that was made shows here. */
+    /** Waits until an applied change is visible on this node. */
     void awaitShown(Predicate<MetadataImage> shown) {
         boolean isShown = metadata.await(shown, SEEN_MS).join();
         if (!isShown) {
@@ -309,7 +309,7 @@ public final class Cluster {
         }
     }
 
-    /** Version 3 has one code for topics and partitions that do not exist. */
+    /** The v3 API has a single error code for unknown topics and partitions. */
     static Problem problem(Rejected rejected) {
         Problem problem = Problem.of(rejected);
         return problem.errorCode() == Problem.UNKNOWN_TOPIC
@@ -328,7 +328,7 @@ public final class Cluster {
                 new Problem(404, code, "not-found", "Not found", detail, false));
     }
 
-    static ProblemException rejected(Rejection reason, String detail) {
+    static ProblemException rejected(ErrorCode reason, String detail) {
         return new ProblemException(problem(new Rejected(reason, detail)));
     }
 

@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The settings that were given to all brokers at run time. What single brokers have in their files,
- * only they know.
+ * The dynamic settings for all brokers. Values from properties files are not included, because only
+ * each broker knows them.
  */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}", produces = "application/json")
@@ -73,7 +73,7 @@ public final class ClusterConfigsController {
         return alter(clusterId, List.of(ConfigChanges.set(name, value)), false);
     }
 
-    /** Back to the default. */
+    /** Reverts to the default. */
     @DeleteMapping("/broker-configs/{name}")
     ResponseEntity<Void> reset(
             @PathVariable("cluster") String clusterId, @PathVariable("name") String name) {
@@ -110,7 +110,7 @@ public final class ClusterConfigsController {
                 synonyms(name, image));
     }
 
-    /** A setting that an older or newer build knew has no default here. */
+    /** A setting of an older or newer release has no default in this one. */
     private static List<Synonym> synonyms(String name, MetadataImage image) {
         return BrokerConfigs.all().find(name) == null
                 ? List.of()

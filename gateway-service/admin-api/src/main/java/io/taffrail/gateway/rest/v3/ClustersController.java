@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Which cluster this is, and its brokers. */
+/** The cluster and its brokers. */
 @RestController
 @RequestMapping(path = "/v3/clusters", produces = "application/json")
 @Tag(name = "clusters and brokers (v3)")
@@ -74,7 +74,7 @@ public final class ClustersController {
         return resource(node, Addresses.of(request, clusterId), image);
     }
 
-    /** Every replica that the broker has, alive or not. */
+    /** Lists the broker's replicas, even if it is offline. */
     @GetMapping("/{cluster}/brokers/{broker}/partition-replicas")
     Listing<Replica> replicas(
             HttpServletRequest request,
@@ -100,12 +100,12 @@ public final class ClustersController {
     }
 
     /**
-     * @param hasRights whether to name what the caller may do with the cluster
+     * @param hasRights whether to include the caller's authorized operations on the cluster
      */
     private Resources.Cluster resource(
             MetadataImage image, Addresses addresses, boolean hasRights) {
         int rights = hasRights ? AuthorizedOperations.ofCluster(cluster.caller().now()) : 0;
-        // As with Kafka's own metadata, a client is shown a broker in the controller's place.
+        // As in Kafka's Metadata response, a broker is reported as the controller.
         List<NodeImage> brokers = image.brokers();
         return new Resources.Cluster(
                 "KafkaCluster",

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Settings in version 3's words, whatever they are settings of. */
+/** Converts settings of any resource type to and from the v3 API's format. */
 final class ConfigChanges {
 
     /** More than there are settings. */
@@ -29,7 +29,7 @@ final class ConfigChanges {
     }
 
     /**
-     * @param member what the list is called in the request
+     * @param member the name of the list's field in the request
      */
     static List<ConfigChange> of(@Nullable List<Requests.Alteration> data, String member) {
         if (data == null) {
@@ -71,7 +71,7 @@ final class ConfigChanges {
         };
     }
 
-    /** The change that {@code PUT} of one setting asks for. */
+    /** The change that a {@code PUT} of one setting requests. */
     static ConfigChange set(String name, Requests.Value value) {
         if (value.value() == null) {
             throw Cluster.invalid(
@@ -81,9 +81,8 @@ final class ConfigChanges {
     }
 
     /**
-     * What does not exist is not found, as with Confluent's proxy, whatever value it is given.
-     *
-     * @param refusal says what is wrong with a setting, and what to do instead
+     * Rejects an unknown setting with 404 regardless of its value, as Confluent's REST Proxy does.
+     * @param refusal supplies the error message for a setting, including what to do instead
      */
     static void requireKnown(
             List<ConfigChange> changes,
@@ -101,7 +100,7 @@ final class ConfigChanges {
         }
     }
 
-    /** When a setting is changed twice, the last change counts. */
+    /** If a setting is changed twice, the last change applies. */
     static boolean areShown(Map<String, String> configs, List<ConfigChange> changes) {
         return changes.reversed().stream()
                 .map(ConfigChange::name)

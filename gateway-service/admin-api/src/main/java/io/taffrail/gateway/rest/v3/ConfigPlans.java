@@ -31,7 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Plans changes of settings by their effective values on every broker. For one request. */
+/**
+ * Plans changes of settings from their effective values on every broker. One instance per request.
+ */
 final class ConfigPlans {
 
     private static final String HIDDEN = "(hidden)";
@@ -41,9 +43,8 @@ final class ConfigPlans {
     private final Map<Integer, EffectiveConfigs> ofBrokers = new HashMap<>();
 
     /**
-     * The effective value of a setting.
-     *
-     * @param name of its synonyms, the one in the smallest unit
+     * The change of a setting's effective value.
+     * @param name the synonym with the smallest unit
      * @param precedence the name and source that override the changed value, or null
      */
     private record Transition(
@@ -111,7 +112,10 @@ final class ConfigPlans {
         return resource.type() == ConfigResource.Type.TOPIC ? image.topic(resource.name()) : null;
     }
 
-    /** With the brokers on which each takes place. Empty for a secret or unknown setting. */
+    /**
+     * Maps each transition to the brokers that it applies to. Empty for a secret or unknown
+     * setting.
+     */
     private Map<Transition, List<Integer>> transitions(
             ConfigResource resource, String name, Map<String, String> overrides) {
         boolean isOfTopic = resource.type() == ConfigResource.Type.TOPIC;
@@ -175,7 +179,10 @@ final class ConfigPlans {
                 .toList();
     }
 
-    /** Only a broker knows its file. For one that does not respond, the cluster's values count. */
+    /**
+     * Only a broker knows its properties file. If it does not respond, the cluster's values are
+     * used.
+     */
     private EffectiveConfigs ofBroker(int id) {
         NodeImage node = image.node(id);
         if (node == null
@@ -268,7 +275,7 @@ final class ConfigPlans {
         return effects;
     }
 
-    /** Those of the topics that have a replica on the brokers, and no override. */
+    /** The topics that have a replica on the brokers and do not override the setting. */
     private Stream<TopicImage> inheritors(
             Stream<TopicImage> topics, Transition change, List<Integer> brokers) {
         String name = change.name().replaceFirst("^log\\.", "");

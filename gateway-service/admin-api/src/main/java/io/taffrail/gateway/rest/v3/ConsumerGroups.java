@@ -12,7 +12,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's groups as version 3 sees them: waits for what the coordinators say. */
+/** The v3 API's access to consumer groups. Blocks on the coordinators' responses. */
 public final class ConsumerGroups {
 
     private final Cluster cluster;
@@ -37,7 +37,9 @@ public final class ConsumerGroups {
         return clock.nowMs();
     }
 
-    /** All that can be described; one that ends in the meantime is none any more. */
+    /**
+     * Describes all groups that the caller may see. A group that is deleted meanwhile is omitted.
+     */
     List<Description> all(String clusterId) {
         cluster.image(clusterId);
         GroupDirectory directory = cluster.groupDirectory();
@@ -51,7 +53,7 @@ public final class ConsumerGroups {
                 case Answer.Given<Description> given -> found.add(visible(given.value()));
                 case Answer.Refused<Description> refused -> {
                     Rejected why = refused.rejected();
-                    if (why.reason() != Rejection.GROUP_ID_NOT_FOUND) {
+                    if (why.reason() != ErrorCode.GROUP_ID_NOT_FOUND) {
                         throw new ProblemException(Cluster.problem(why));
                     }
                 }
@@ -65,7 +67,7 @@ public final class ConsumerGroups {
         return switch (cluster.groupDirectory().describe(name).join()) {
             case Answer.Given<Description> given -> visible(given.value());
             case Answer.Refused<Description> refused -> {
-                if (refused.rejected().reason() == Rejection.GROUP_ID_NOT_FOUND) {
+                if (refused.rejected().reason() == ErrorCode.GROUP_ID_NOT_FOUND) {
                     throw Cluster.notFound(404, "Group " + name + " does not exist.");
                 }
                 throw new ProblemException(Cluster.problem(refused.rejected()));
@@ -80,7 +82,7 @@ public final class ConsumerGroups {
                 topic -> access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
     }
 
-    /** The id by which clients know the group's coordinator, or null when there is none now. */
+    /** The id by which clients know the group's coordinator, or null if it currently has none. */
     @Nullable Integer shownCoordinator(Description group) {
         return Cluster.shownAs(cluster.image(), group.coordinator());
     }

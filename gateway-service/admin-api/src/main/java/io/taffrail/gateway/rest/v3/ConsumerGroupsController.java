@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Groups, their members, and what each reads. */
+/** Consumer groups, their members and their assignments. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/consumer-groups", produces = "application/json")
 @Tag(name = "consumer groups (v3)")
@@ -143,7 +143,7 @@ public final class ConsumerGroupsController {
                 addresses.link("consumer-groups", name, "lag-summary"));
     }
 
-    /** Kafka's PreparingRebalance is version 3's PREPARING_REBALANCE. */
+    /** Converts Kafka's PreparingRebalance to the v3 API's PREPARING_REBALANCE. */
     private static String upper(String word) {
         return word.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
     }

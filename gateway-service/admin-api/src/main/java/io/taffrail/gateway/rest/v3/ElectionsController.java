@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Elections of leaders on request (KIP-183, KIP-460). */
+/** Leader elections on request (KIP-183, KIP-460). */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/leader-elections", produces = "application/json")
 @Tag(name = "leader elections (v3)")
@@ -34,9 +34,10 @@ public final class ElectionsController {
     }
 
     /**
-     * PREFERRED lets the first replica lead again; UNCLEAN lets any live replica lead where there
-     * is no leader, and loses records. Without partitions it is for all, and only those are
-     * answered that needed one. 200 when all were elected, 207 when some were not.
+     * PREFERRED elects the first replica. UNCLEAN elects any live replica of a leaderless
+     * partition, and may lose records. Without partitions, the request covers all of them, and the
+     * response lists only those that needed an election. Returns 200 if all elections succeeded,
+     * otherwise 207.
      */
     @PostMapping
     ResponseEntity<Listing<PartitionResult>> elect(
@@ -75,7 +76,10 @@ public final class ElectionsController {
                 Addresses.of(request, clusterId).list("leader-elections"));
     }
 
-    /** Every election raises the epoch, also when its leader has changed again meanwhile. */
+    /**
+     * Compares epochs, because every election increases the epoch, and the leader may already have
+     * changed again.
+     */
     private static boolean isShown(
             MetadataImage before, MetadataImage after, TopicPartition partition) {
         PartitionImage was = before.partition(partition.topic(), partition.partition());

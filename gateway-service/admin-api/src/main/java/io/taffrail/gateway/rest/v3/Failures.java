@@ -30,7 +30,7 @@ public class Failures {
 
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
-    /** The body of an answer to a request that failed. */
+    /** The body of an error response. */
     record Failure(@JsonProperty("error_code") int errorCode, String message) {}
 
     @ExceptionHandler

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The cluster as the plans of one request read it, with the caller's permissions. */
+/** The view of the cluster for the plans of one request, with the caller's permissions. */
 record GatewayView(Cluster cluster, PartitionReader reader) implements ClusterView {
 
     static TopicPartition linked(Partition partition) {

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How far a group is behind, in records and in seconds. */
+/** A consumer group's lag, in records and in seconds. */
 @RestController
 @RequestMapping(
         path = "/v3/clusters/{cluster}/consumer-groups/{group}",
@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "consumer groups (v3)")
 public final class GroupLagsController {
 
-    /** The reader of a partition without one. */
+    /** The placeholder for a partition that is not assigned to a member. */
     private static final Member NO_READER = new Member("", null, "", "", Set.of());
 
     private final ConsumerGroups groups;

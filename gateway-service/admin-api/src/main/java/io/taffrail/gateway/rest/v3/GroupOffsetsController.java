@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Moves or deletes the committed offsets of a group. Confluent's API has no such paths; these
- * follow its form.
+ * Resets or deletes a group's committed offsets. These paths are not in Confluent's API, but follow
+ * its conventions.
  */
 @RestController
 @RequestMapping(

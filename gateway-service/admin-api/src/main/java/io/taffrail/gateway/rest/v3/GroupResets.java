@@ -12,7 +12,7 @@ import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.plan.Effect;
 import io.taffrail.plan.OffsetToken;
 import io.taffrail.plan.Partition;
@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves or deletes the offsets of a group. An active member would continue at its own position and
- * commit over the new offsets, so a group with members is refused.
+ * Resets or deletes a group's offsets. A group with members is rejected, because an active member
+ * would continue from its own position and overwrite the new offsets.
  */
 public final class GroupResets {
 
@@ -103,7 +103,7 @@ public final class GroupResets {
     }
 
     /**
-     * @param partitions of that topic
+     * @param partitions partitions of the topic
      */
     void forget(Description group, String topic, List<TopicPartition> partitions) {
         PlanRequest.ofThread().confirm(() -> offsetDeletion(group, topic, partitions));
@@ -116,7 +116,7 @@ public final class GroupResets {
                 .flatMap(member -> member.assigned().stream())
                 .anyMatch(each -> each.topic().equals(topic))) {
             throw Cluster.rejected(
-                    Rejection.GROUP_SUBSCRIBED_TO_TOPIC,
+                    ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
                     "Group "
                             + group.group()
                             + " is consuming topic "
@@ -157,7 +157,7 @@ public final class GroupResets {
         throw new ProblemException(
                 Cluster.problem(
                         new Rejected(
-                                Rejection.NON_EMPTY_GROUP,
+                                ErrorCode.NON_EMPTY_GROUP,
                                 "Group "
                                         + group.group()
                                         + " is active. Stop its "

@@ -6,12 +6,12 @@ import io.taffrail.gateway.rest.v3.Resources.Metadata;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What version 3 answers about consumer groups. */
+/** The v3 API's resources for consumer groups. */
 final class GroupResources {
 
     private GroupResources() {}
 
-    /** A group. */
+    /** A consumer group. */
     record ConsumerGroup(
             String kind,
             Metadata metadata,
@@ -26,7 +26,7 @@ final class GroupResources {
             Link consumers,
             @JsonProperty("lag_summary") Link lagSummary) {}
 
-    /** A member. */
+    /** A group member. */
     record Consumer(
             String kind,
             Metadata metadata,
@@ -37,7 +37,7 @@ final class GroupResources {
             @JsonProperty("client_id") String clientId,
             Link assignments) {}
 
-    /** A partition that a member reads. */
+    /** A partition that is assigned to a member. */
     record ConsumerAssignment(
             String kind,
             Metadata metadata,
@@ -50,15 +50,13 @@ final class GroupResources {
             Link lag) {}
 
     /**
-     * How far the group is behind in a partition. The members between {@code lag} and the consumer
-     * are not in Confluent's API.
-     *
-     * @param currentOffset the next record to read; the log's start when nothing was committed
-     * @param lag what is left to read; all of the log when nothing was committed
-     * @param lagSeconds the age of the first record that was not read; 0 when there is none, null
-     *     when it is not known
-     * @param committedOffset null when nothing was committed
-     * @param lostOffsets what was deleted before the group had read it
+     * The group's lag in a partition. The fields between {@code lag} and the consumer are not in
+     * Confluent's API.
+     * @param currentOffset the next record to read; the log start offset if nothing was committed
+     * @param lag the records left to read; the whole log if nothing was committed
+     * @param lagSeconds the age of the first unread record; 0 if there is none, null if unknown
+     * @param committedOffset null if nothing was committed
+     * @param lostOffsets the number of offsets that were deleted before the group read them
      */
     record ConsumerLag(
             String kind,
@@ -79,10 +77,9 @@ final class GroupResources {
             @JsonProperty("client_id") String clientId) {}
 
     /**
-     * The longest lag of the group.
-     *
-     * @param maxLagSeconds not in Confluent's API: the longest of any partition; null when it is
-     *     not known
+     * The group's maximum lag.
+     * @param maxLagSeconds the maximum over all partitions, or null if unknown; not in Confluent's
+     * API
      */
     record ConsumerGroupLagSummary(
             String kind,
@@ -101,10 +98,9 @@ final class GroupResources {
             @JsonProperty("max_lag_partition") Link maxLagPartition) {}
 
     /**
-     * What a reset has done, or would do.
-     *
+     * The result of an offset reset or of its dry run.
      * @param dryRun whether nothing was changed
-     * @param totalLagBefore records that were left to read in these partitions
+     * @param totalLagBefore the records that were left to read in these partitions
      * @param position the planned offsets as a token; null if no partition is selected
      */
     record OffsetReset(
@@ -120,11 +116,10 @@ final class GroupResources {
             @JsonProperty("plan_id") String planId) {}
 
     /**
-     * One partition's.
-     *
-     * @param before what was committed; null when nothing was
-     * @param isClamped whether the offset that was asked for is not in the log, so that the nearest
-     *     one was taken; {@code note} says which
+     * The offset change of one partition.
+     * @param before the previously committed offset, or null
+     * @param isClamped whether the requested offset is outside the log, so that the nearest one was
+     * used; {@code note} has the details
      */
     record OffsetChange(
             @JsonProperty("topic_name") String topicName,

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Changes of the settings of several topics in one request. */
+/** Changes the settings of several topics in one request. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/topics", produces = "application/json")
 @Tag(name = "topic settings (v3)")
@@ -36,8 +36,8 @@ public final class ManyTopicConfigsController {
     }
 
     /**
-     * The changes of one topic are made together or not at all. Nothing is changed when a topic or
-     * a setting does not exist; 207 names the topics whose values were refused.
+     * Each topic's changes are atomic. Nothing is changed if a topic or setting does not exist. A
+     * 207 response lists the topics whose values were rejected.
      */
     @PostMapping("/-/configs:alter")
     ResponseEntity<?> alter(

@@ -13,7 +13,7 @@ import io.taffrail.kernel.balance.JoinedNode;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.Protections;
 import io.taffrail.kernel.config.RebalanceConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -43,8 +43,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The cluster's side of `taffrail up --join`: assigns ids, and hands over what a node needs to
- * authenticate.
+ * The cluster's side of {@code taffrail up --join}: assigns ids, and returns the files that a node
+ * needs to authenticate.
  */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/members", produces = "application/json")
@@ -240,7 +240,7 @@ public final class MembersController {
         return JoinedNode.brokerAt(image, voter.host(), voter.port()).orElse(voter.id());
     }
 
-    /** Of nodes that choose the same id at the same time, the first in the list keeps it. */
+    /** If several nodes choose the same id concurrently, the first in the list keeps it. */
     private int reserve(Quorum quorum, String host, int port, boolean validateOnly) {
         while (true) {
             MetadataImage image = cluster.image();
@@ -286,7 +286,7 @@ public final class MembersController {
                 image -> JoinedNode.all(image).contains(member));
     }
 
-    /** Empty if the cluster is open, or has certificates from elsewhere. */
+    /** Empty if the cluster is unsecured, or uses externally issued certificates. */
     private Map<String, String> files(HttpServletRequest request) throws IOException {
         var files = new TreeMap<String, String>();
         Path data =
@@ -300,12 +300,12 @@ public final class MembersController {
                 || request.getHeader("Authorization") == null
                 || cluster.caller().caller().principal().equals(Principal.ANONYMOUS)) {
             throw Cluster.rejected(
-                    Rejection.CLUSTER_AUTHORIZATION_FAILED,
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "Joining this cluster requires HTTPS and an invitation. Run `taffrail cluster invite`.");
         }
         if (!cluster.caller().now().isUnlimited()) {
             throw Cluster.rejected(
-                    Rejection.CLUSTER_AUTHORIZATION_FAILED,
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "The node secret grants every permission, so only a super user can hand it out. Run `taffrail cluster invite` as a super user.");
         }
         for (String name : SECURITY_FILES) {

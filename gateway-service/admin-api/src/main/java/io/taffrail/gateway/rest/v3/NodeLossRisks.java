@@ -21,7 +21,7 @@ final class NodeLossRisks {
 
     private NodeLossRisks() {}
 
-    /** In the order in which to apply the remedies. */
+    /** The risks, in the order in which to apply their remedies. */
     static List<Risk> of(MetadataImage image, Answer<ClusterOperations.Quorum> quorum) {
         boolean hasAllRoles =
                 image.brokers().stream()

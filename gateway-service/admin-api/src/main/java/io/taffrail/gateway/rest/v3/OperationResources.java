@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators' requests are answered with. Reassignments are as Confluent has them; the others
- * have no model there, and follow its form.
+ * The resources for cluster operations. Reassignments match Confluent's API. The others have no
+ * counterpart there, and follow its conventions.
  */
 final class OperationResources {
 
     private OperationResources() {}
 
-    /** A partition on its way to other replicas. */
+    /** A partition reassignment in progress. */
     record Reassignment(
             String kind,
             Metadata metadata,
@@ -28,10 +28,9 @@ final class OperationResources {
             Link replicas) {}
 
     /**
-     * What became of one partition of several.
-     *
-     * @param errorCode 200 when it was done
-     * @param message null when it was done
+     * The result for one partition of a multi-partition request.
+     * @param errorCode 200 on success
+     * @param message null on success
      */
     record PartitionResult(
             @JsonProperty("topic_name") String topicName,
@@ -40,12 +39,11 @@ final class OperationResources {
             @Nullable String message) {}
 
     /**
-     * What a deletion of a topic's records has done, or would do.
-     *
+     * The result of a record deletion or of its dry run.
      * @param dryRun whether nothing was deleted
-     * @param recordsCount how many go in all partitions, counted as offsets
+     * @param recordsCount the number of deleted offsets in all partitions
      * @param position the planned offsets as a token; null if no partition is selected
-     * @param effects of a dry run: the readers of the topic
+     * @param effects for a dry run, the topic's consumers
      */
     record RecordDeletion(
             String kind,
@@ -63,10 +61,9 @@ final class OperationResources {
     record PlanEffect(String text, @JsonProperty("is_loss") boolean isLoss) {}
 
     /**
-     * One partition's.
-     *
-     * @param logStartOffset where its log began before
-     * @param newStartOffset where it begins afterwards
+     * The deletion in one partition.
+     * @param logStartOffset the log start offset before the deletion
+     * @param newStartOffset the log start offset afterwards
      */
     record DeletedRecords(
             @JsonProperty("partition_id") int partitionId,
@@ -76,10 +73,9 @@ final class OperationResources {
             @JsonProperty("records_count") long recordsCount) {}
 
     /**
-     * What an import of topic definitions has changed, or would change.
-     *
+     * The result of an import of topic definitions or of its dry run.
      * @param dryRun whether nothing was changed
-     * @param unchangedCount topics that are as the file says
+     * @param unchangedCount the number of topics that already match the file
      */
     record TopicImport(
             String kind,
@@ -93,8 +89,7 @@ final class OperationResources {
             @JsonProperty("plan_id") String planId) {}
 
     /**
-     * One topic's.
-     *
+     * The changes to one topic.
      * @param mayDeleteRecords whether retention or compaction keeps less than before
      */
     record ImportedTopic(
@@ -104,11 +99,10 @@ final class OperationResources {
             List<Difference> changes) {}
 
     /**
-     * How far the drain of a broker is.
-     *
-     * @param isDrained whether it leads nothing any more
-     * @param leadersCount partitions that it leads, because no other in-sync replica is alive
-     * @param replicasCount partitions that it has a copy of; a drain leaves them
+     * The progress of a broker's drain.
+     * @param isDrained whether it no longer leads any partition
+     * @param leadersCount the partitions that it leads, because no other in-sync replica is alive
+     * @param replicasCount the partitions that it has a replica of; a drain does not move them
      */
     record Drain(
             String kind,
@@ -121,8 +115,7 @@ final class OperationResources {
             @JsonProperty("replicas_count") int replicasCount) {}
 
     /**
-     * The controllers and their log.
-     *
+     * The controller quorum.
      * @param committedIndex the last entry that a majority has
      */
     record Quorum(
@@ -135,10 +128,9 @@ final class OperationResources {
             List<Voter> voters) {}
 
     /**
-     * A controller that votes.
-     *
-     * @param lastIndex the last entry that it is known to have; null while the leader does not know
-     * @param lag how many committed entries it lacks; null while the leader does not know
+     * A voting controller.
+     * @param lastIndex the last entry that it is known to have; null if unknown to the leader
+     * @param lag the number of committed entries that it lacks; null if unknown to the leader
      */
     record Voter(
             @JsonProperty("controller_id") int controllerId,

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 
-/** Answers a request for several partitions, each of which was decided by itself. */
+/** Builds the response to a request for several partitions, each of which has its own outcome. */
 final class PartitionResults {
 
     private static final int DONE = 200;
 
     private PartitionResults() {}
 
-    /** 200 when all were done, 207 (RFC 4918) when one or more were not. */
+    /** 200 if all succeeded, otherwise 207 (RFC 4918). */
     static ResponseEntity<Listing<PartitionResult>> of(
             List<Outcome> outcomes, String kind, ListMetadata metadata) {
         boolean isAllDone = outcomes.stream().allMatch(outcome -> outcome.refused() == null);

@@ -17,7 +17,7 @@ import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.gateway.rest.v3.TransactionResources.OpenInPartition;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -36,8 +36,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Transactions that are open in a partition, as its leader has them. One that no coordinator knows
- * of hangs: it holds readers of committed records back until it is ended here (KIP-664).
+ * The open transactions in a partition, as reported by its leader. A transaction that no
+ * coordinator tracks is hanging, and blocks {@code read_committed} consumers until it is aborted
+ * here (KIP-664).
  */
 @RestController
 @RequestMapping(
@@ -52,15 +53,15 @@ public final class PartitionTransactionsController {
     private final TransactionDirectory directory;
 
     /**
-     * @param directory says of every transaction whether a coordinator knows it, also of those that
-     *     the caller may not see
+     * @param directory reports whether a coordinator tracks a transaction, including those that the
+     * caller may not see
      */
     public PartitionTransactionsController(Cluster cluster, TransactionDirectory directory) {
         this.cluster = cluster;
         this.directory = directory;
     }
 
-    /** Those of all partitions of the topic. */
+    /** Lists the open transactions in all partitions of the topic. */
     @GetMapping("/-/transactions")
     Listing<OpenInPartition> ofTopic(
             HttpServletRequest request,
@@ -114,7 +115,7 @@ public final class PartitionTransactionsController {
         return all;
     }
 
-    /** The transactional ids of producers whose transaction a coordinator knows to be open. */
+    /** The transactional ids of the producers whose transaction is open at a coordinator. */
     private Map<Long, String> ids(List<Open> open) {
         Set<Long> producers = new LinkedHashSet<>();
         open.forEach(each -> producers.add(each.producerId()));
@@ -199,7 +200,7 @@ public final class PartitionTransactionsController {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
-                                    Rejection.INVALID_TXN_STATE,
+                                    ErrorCode.INVALID_TXN_STATE,
                                     "The transaction of producer "
                                             + producerId
                                             + " is not hanging: its coordinator tracks it as "

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A topic's partitions, and which brokers have them. */
+/** A topic's partitions and their replicas. */
 @RestController
 @RequestMapping(
         path = "/v3/clusters/{cluster}/topics/{topic}/partitions",
@@ -114,8 +114,8 @@ public final class PartitionsController {
     }
 
     /**
-     * Where the partition begins and ends; {@code offset_type} may say which of the two is wanted.
-     * It ends where readers of committed records do, unless {@code isolation} says otherwise.
+     * Returns the partition's start and end offsets; {@code offset_type} can select one of them.
+     * The end is the last stable offset, unless {@code isolation} specifies otherwise.
      */
     @GetMapping("/{partition}/offset")
     PartitionOffsets offset(

@@ -5,7 +5,7 @@ import io.taffrail.gateway.http.PlanRequest;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.rest.v3.OperationResources.Quorum;
 import io.taffrail.gateway.rest.v3.OperationResources.Voter;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.plan.Plan;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The controllers, and how far each is with the metadata log (KIP-595). */
+/** The controllers and their positions in the metadata log (KIP-595). */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/quorum", produces = "application/json")
 @Tag(name = "controllers (v3)")
@@ -47,8 +47,8 @@ public final class QuorumController {
     }
 
     /**
-     * Adds a controller, which must run with an empty directory and wait for that. Answers when it
-     * has caught up and votes.
+     * Adds a controller, which must be running with an empty directory. Responds when it has caught
+     * up and is a voter.
      */
     @PostMapping("/voters")
     Quorum add(
@@ -72,7 +72,7 @@ public final class QuorumController {
         return get(request, clusterId);
     }
 
-    /** The controller votes no more; stop it afterwards. */
+    /** Removes a voter. Stop the controller afterwards. */
     @DeleteMapping("/voters/{controller}")
     ResponseEntity<Void> remove(
             @PathVariable("cluster") String clusterId, @PathVariable("controller") int id) {
@@ -90,7 +90,7 @@ public final class QuorumController {
                         .findFirst()
                         .orElseThrow(() ->
                                 Cluster.rejected(
-                                        Rejection.VOTER_NOT_FOUND,
+                                        ErrorCode.VOTER_NOT_FOUND,
                                         "Controller " + id + " is not a voter."));
         requireMajorityWithout(quorum, id);
         return Plan.of(
@@ -108,12 +108,12 @@ public final class QuorumController {
                         .toList();
         if (others.isEmpty()) {
             throw Cluster.rejected(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "Controller " + id + " is the last voter. Add another voter first.");
         }
         if (2 * down.size() >= others.size()) {
             throw Cluster.rejected(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "Without controller %d, the quorum would have no majority, because controllers %s are down. Start or remove them first."
                             .formatted(id, down));
         }

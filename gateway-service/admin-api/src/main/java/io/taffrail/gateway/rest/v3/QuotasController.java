@@ -20,13 +20,13 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How much users, client ids and addresses may use, at every door. */
+/** Quotas for users, client ids and IP addresses, which apply to all APIs. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}", produces = "application/json")
 @Tag(name = "quotas (v3)")
 public final class QuotasController {
 
-    /** As {@code kafka-configs} names all that have no quota of their own. */
+    /** The name that {@code kafka-configs} uses for the default entity. */
     private static final String DEFAULT = "<default>";
 
     private final Cluster cluster;
@@ -62,7 +62,7 @@ public final class QuotasController {
         return QuotaEntity.DEFAULT.equals(name) ? DEFAULT : name;
     }
 
-    /** Sets some quotas and leaves the others; null takes one away. */
+    /** Sets the given quotas and keeps the others. A null value removes a quota. */
     @PostMapping("/quotas:alter")
     ResponseEntity<Void> alter(
             @PathVariable("cluster") String clusterId, @RequestBody Requests.QuotaChange asked) {

@@ -31,8 +31,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Partitions on their way to other replicas (KIP-455). Reading is Confluent's; PUT begins one,
- * DELETE goes back, and POST does either for many.
+ * Partition reassignments (KIP-455). The GET routes match Confluent's API. PUT starts a
+ * reassignment, DELETE cancels it, and POST does either for several partitions.
  */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/topics", produces = "application/json")
@@ -86,7 +86,10 @@ public final class ReassignmentsController {
         return resource(name, partition, clusterId, Addresses.of(request, clusterId));
     }
 
-    /** Begins a reassignment, or another in its place; both lists are empty once it is through. */
+    /**
+     * Starts a reassignment, or replaces the current one. Both replica lists in the response are
+     * empty once it is complete.
+     */
     @PutMapping("/{topic}/partitions/{partition}/reassignment")
     Reassignment begin(
             HttpServletRequest request,
@@ -109,7 +112,7 @@ public final class ReassignmentsController {
                 Addresses.of(request, clusterId));
     }
 
-    /** Back to the replicas that the partition had. */
+    /** Cancels the reassignment and restores the original replicas. */
     @DeleteMapping("/{topic}/partitions/{partition}/reassignment")
     ResponseEntity<Void> cancel(
             @PathVariable("cluster") String clusterId,
@@ -120,7 +123,9 @@ public final class ReassignmentsController {
         return ResponseEntity.noContent().build();
     }
 
-    /** Many at a time, each by itself: 200 when all were taken, 207 when some were not. */
+    /**
+     * Changes several partitions independently. Returns 200 if all were accepted, otherwise 207.
+     */
     @PostMapping("/-/partitions/-/reassignment")
     ResponseEntity<Listing<PartitionResult>> change(
             HttpServletRequest request,

@@ -17,7 +17,7 @@ import io.taffrail.kernel.balance.JoinedNode;
 import io.taffrail.kernel.balance.RebalanceState;
 import io.taffrail.kernel.config.ClusterSettings;
 import io.taffrail.kernel.config.RebalanceConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -142,7 +142,7 @@ public final class RebalanceController {
         MetadataImage image = cluster.image(clusterId);
         if (!Rebalances.isCancellable(image)) {
             throw Cluster.rejected(
-                    Rejection.NO_REASSIGNMENT_IN_PROGRESS, "No rebalance is in progress.");
+                    ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "No rebalance is in progress.");
         }
         RebalanceState state = RebalanceState.of(image);
         PlanRequest.ofThread()
@@ -237,7 +237,7 @@ public final class RebalanceController {
                 cluster.operations()
                         .describeQuorum()
                         .completeOnTimeout(
-                                Answer.refused(Rejection.REQUEST_TIMED_OUT, "no response"),
+                                Answer.refused(ErrorCode.REQUEST_TIMED_OUT, "no response"),
                                 QUORUM_WAIT_MS,
                                 TimeUnit.MILLISECONDS)
                         .join();

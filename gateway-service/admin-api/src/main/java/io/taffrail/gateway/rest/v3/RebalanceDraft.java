@@ -62,7 +62,7 @@ final class RebalanceDraft {
     private final RebalancePlan plan;
 
     /**
-     * @param storage of every live broker
+     * @param storage the log sizes and free space of every live broker
      * @param leaving the brokers to empty, in addition to those that are being decommissioned
      */
     RebalanceDraft(

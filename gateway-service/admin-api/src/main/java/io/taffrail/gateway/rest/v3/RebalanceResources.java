@@ -110,9 +110,9 @@ final class RebalanceResources {
      * @param isReplacement whether the node takes the ids of a lost node at the same address
      * @param protections those that the node must enable: authentication, authorization
      * @param peers all controllers including the new one, as {@code id@host:port}
-     * @param brokers the live ones, as {@code host:port}
-     * @param files those of `taffrail secure` by their path in the data directory, if the cluster
-     *     has them
+     * @param brokers the live brokers, as {@code host:port}
+     * @param files the files of {@code taffrail secure} by their path in the data directory, if the
+     * cluster has them
      */
     record Admission(
             String kind,

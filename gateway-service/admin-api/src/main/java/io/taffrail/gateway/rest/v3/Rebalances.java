@@ -18,7 +18,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.RebalanceConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -55,8 +55,8 @@ record Rebalances(
     private static final int VISIBLE_MS = 10_000;
 
     /** A topic was deleted, or a move completed, after the plan was made. */
-    private static final Set<Rejection> OVERTAKEN =
-            Set.of(Rejection.UNKNOWN_TOPIC_OR_PARTITION, Rejection.NO_REASSIGNMENT_IN_PROGRESS);
+    private static final Set<ErrorCode> OVERTAKEN =
+            Set.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS);
 
     static boolean isInProgress(MetadataImage image) {
         return RebalanceState.of(image) != null || !moving(image).isEmpty();
@@ -95,7 +95,7 @@ record Rebalances(
         int level = image.featureLevel(RulesLevels.FEATURE);
         if (level < RulesLevels.RESIZING) {
             throw Cluster.rejected(
-                    Rejection.UNSUPPORTED_VERSION,
+                    ErrorCode.UNSUPPORTED_VERSION,
                     "This operation requires %s level %d, but the cluster is at level %d. Run `taffrail cluster finalize-upgrade` first."
                             .formatted(RulesLevels.FEATURE, RulesLevels.RESIZING, level));
         }
@@ -107,7 +107,7 @@ record Rebalances(
         requireLevel(image);
         if (!mayPlan(image, leaving)) {
             throw Cluster.rejected(
-                    Rejection.REASSIGNMENT_IN_PROGRESS,
+                    ErrorCode.REASSIGNMENT_IN_PROGRESS,
                     "A rebalance or reassignment is in progress. Wait for it, or run `taffrail cluster rebalance --cancel`.");
         }
         return new RebalanceDraft(
@@ -125,7 +125,8 @@ record Rebalances(
     }
 
     /**
-     * The state comes first, because it turns on the throttle. Every prefix of these steps is safe.
+     * The state is written first, because it enables the throttle. It is safe to stop after any
+     * step.
      */
     void start(RebalanceDraft draft) {
         var defaults = new TreeMap<>(draft.configs());
@@ -168,8 +169,7 @@ record Rebalances(
         try {
             reassign(moves);
         } catch (ProblemException e) {
-            // The moves that were accepted go on, but the cluster's min.insync.replicas must not
-            // rise.
+            // The accepted moves continue, but the cluster's min.insync.replicas must not increase.
             set(
                     ConfigResource.ALL_BROKERS,
                     RebalanceConfigs.STATE,
@@ -226,13 +226,13 @@ record Rebalances(
     void alter(ConfigResource resource, List<ConfigChange> changes) {
         Cluster.given(
                 StrayLogsController.retry(
-                        () -> admin.alterConfigs(resource, changes), Rejection::isRetriable));
+                        () -> admin.alterConfigs(resource, changes), ErrorCode::isRetriable));
     }
 
     void await(Predicate<MetadataImage> isVisible) {
         if (!metadata.await(isVisible, VISIBLE_MS).join()) {
             throw Cluster.rejected(
-                    Rejection.REQUEST_TIMED_OUT,
+                    ErrorCode.REQUEST_TIMED_OUT,
                     "The change did not reach this gateway within %d ms. Check `taffrail cluster rebalance --status`."
                             .formatted(VISIBLE_MS));
         }
@@ -244,7 +244,7 @@ record Rebalances(
             List<Move> batch = moves.subList(from, Math.min(moves.size(), from + BATCH_PARTITIONS));
             Cluster.given(
                             StrayLogsController.retry(
-                                    () -> operations.reassign(batch, true), Rejection::isRetriable))
+                                    () -> operations.reassign(batch, true), ErrorCode::isRetriable))
                     .stream()
                     .map(Outcome::refused)
                     .filter(Objects::nonNull)
@@ -304,7 +304,7 @@ record Rebalances(
                 leavingBrokers(image));
     }
 
-    /** By the throttle, or by the rate so far if that is lower. */
+    /** Estimates the remaining time from the throttle, or from the rate so far if that is lower. */
     private long seconds(RebalanceState state, CopyTraffic remaining, long throttle) {
         long copied = state.bytes() - remaining.bytes();
         double elapsedS = Math.max(0, clock.nowMs() - state.startedMs()) / 1e3;

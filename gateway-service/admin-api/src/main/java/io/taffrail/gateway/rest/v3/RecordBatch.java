@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One batch of version 3: {@code {"entries":[{"id":"1", record},..]}}. */
+/** A v3 produce batch: {@code {"entries":[{"id":"1", record},..]}}. */
 final class RecordBatch {
 
     /** Confluent's default for produce.batch.maximum.entries. */
@@ -38,7 +38,7 @@ final class RecordBatch {
     private final List<Entry> entries;
 
     /**
-     * @param body null when the record could not be read, for the reason that is given
+     * @param body null if the record could not be parsed; {@code problem} then has the reason
      */
     private record Entry(String id, @Nullable RecordBody body, @Nullable Problem problem) {}
 
@@ -51,7 +51,10 @@ final class RecordBatch {
         this.entries = entries(body);
     }
 
-    /** Writes the valid entries, or with a key all or none, and returns the response body. */
+    /**
+     * Writes the valid entries and returns the response body. With an idempotency key, it writes
+     * all entries or none.
+     */
     byte[] write(
             WritePipeline pipeline,
             HttpCall call,

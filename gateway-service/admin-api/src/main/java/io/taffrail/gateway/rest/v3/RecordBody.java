@@ -17,29 +17,28 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as version 3 is sent it: {@code {"partition_id","headers":[{"name","value"}],
- * "key":{"type","data"},"value":{"type","data"},"timestamp"}}, where null is the same as nothing.
- *
+ * A record in a v3 produce request: {@code {"partition_id","headers":[{"name","value"}],
+ * "key":{"type","data"},"value":{"type","data"},"timestamp"}}. A null field is the same as an
+ * absent one.
  * @param key the key's format, or null without a key
- * @param value the same of the value
+ * @param value the value's format, or null without a value
  */
 record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType value) {
 
     static final int PAYLOAD = 42206;
 
-    /** What is wrong with a record's data. */
+    /** The error for invalid record data. */
     static Problem payloadProblem(String detail) {
         return new Problem(422, PAYLOAD, "payload", "Payload error", detail, false);
     }
 
     /**
-     * A format.
-     *
-     * @param schema null for one without a schema
+     * A data format.
+     * @param schema null for a format without a schema
      */
     record DataType(String name, @Nullable Chosen schema) {}
 
-    /** A record that cannot be read; the problem says which member. */
+    /** A record that cannot be parsed. The problem names the field. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -50,12 +49,12 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
             this.problem = problem;
         }
 
-        /** What is not in the form of a record, which Confluent's proxy answers with 400. */
+        /** An invalid record structure, for which Confluent's REST Proxy returns 400. */
         Malformed(String message) {
             this(Problem.badRequest(message));
         }
 
-        /** Data that is not what its type says, which is 422. */
+        /** Data that does not match its type, for which the status is 422. */
         static Malformed payload(String message) {
             return new Malformed(payloadProblem(message));
         }
@@ -68,7 +67,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
     /** A key or a value: {@code data} in the format that {@code type} names. */
     private record Data(DataType type, byte @Nullable [] bytes) {
 
-        /** Makes the encoded data agree with a schema id in the record's headers. */
+        /** Makes the encoded data consistent with a schema id in the record's headers. */
         NewRecord into(NewRecord record, boolean isKey) {
             Chosen schema = type.schema();
             return schema == null || bytes == null
@@ -78,8 +77,8 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
     }
 
     /**
-     * @param object one JSON object, as {@link JsonObject#isObject} says
-     * @param schemas finds those that the record names
+     * @param object one JSON object, as checked by {@link JsonObject#isObject}
+     * @param schemas resolves the schemas that the record refers to
      */
     static RecordBody read(byte[] object, int from, int to, long nowMs, RequestSchemas schemas)
             throws Malformed {
@@ -102,7 +101,7 @@ record RecordBody(NewRecord record, @Nullable DataType key, @Nullable DataType v
                 case "headers" -> headers = headers(members, object);
                 case "partition_id" -> partition = partition(members);
                 case "timestamp" -> timestampMs = timestamp(members);
-                case "id" -> {} // That of an entry in a batch.
+                case "id" -> {} // The id belongs to a batch entry.
                 default -> stranger = stranger == null ? members.name() : stranger;
             }
         }

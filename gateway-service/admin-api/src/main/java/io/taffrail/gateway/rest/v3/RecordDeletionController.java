@@ -12,7 +12,7 @@ import io.taffrail.gateway.rest.v3.OperationResources.DeletedRecords;
 import io.taffrail.gateway.rest.v3.OperationResources.PlanEffect;
 import io.taffrail.kernel.config.TopicConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.StateTopics;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.PurgePlan;
@@ -28,8 +28,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Deletes the oldest records of a topic. Confluent's API has no such path; this one follows the
- * form of the reset of a group's offsets.
+ * Deletes the oldest records of a topic. This path is not in Confluent's API, and follows the
+ * format of the group offset reset.
  */
 @RestController
 @RequestMapping(
@@ -115,7 +115,7 @@ public final class RecordDeletionController {
         String name = topic.name();
         if (topic.internal() || StateTopics.contains(name)) {
             throw Cluster.rejected(
-                    Rejection.INVALID_TOPIC_EXCEPTION,
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
                     StateTopics.deletionObjection(name)
                             .orElse(
                                     "Records of internal topic "
@@ -124,7 +124,7 @@ public final class RecordDeletionController {
         }
         PurgePlan.objection(name, cluster.configs().topicList(name, TopicConfigs.CLEANUP_POLICY))
                 .ifPresent(objection -> {
-                    throw Cluster.rejected(Rejection.POLICY_VIOLATION, objection);
+                    throw Cluster.rejected(ErrorCode.POLICY_VIOLATION, objection);
                 });
     }
 

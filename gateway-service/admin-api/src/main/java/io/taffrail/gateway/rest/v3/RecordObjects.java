@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON objects that follow each other in one produce request of version 3. */
+/** Parses the concatenated JSON objects of a v3 produce request. */
 record RecordObjects(
         WritePipeline pipeline, RequestSchemas schemas, RecordReports reports, Clock clock)
         implements StreamWriter.Parser {
@@ -97,7 +97,7 @@ record RecordObjects(
         return RecordBody.read(object, 0, object.length, clock.nowMs(), schemas);
     }
 
-    /** Null at the end of a body that had an object. */
+    /** Returns null at the end of the body. A body without any object is an error. */
     private static byte @Nullable [] next(JsonStream objects, long count)
             throws IOException, InterruptedException {
         try {

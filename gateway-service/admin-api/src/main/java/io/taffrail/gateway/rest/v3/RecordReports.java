@@ -10,17 +10,17 @@ import io.taffrail.gateway.rest.write.ReportWindow;
 import io.taffrail.gateway.rest.write.RequestSchemas.Chosen;
 import org.jspecify.annotations.Nullable;
 
-/** The report of version 3 for each record: its place in the log, or an error. */
+/** The v3 delivery report for each record: its position in the log, or an error. */
 final class RecordReports implements ReportFormat {
 
-    /** Confluent's proxy ends each object of a stream so. */
+    /** The terminator of each object in a stream, as in Confluent's REST Proxy. */
     static final String END = "\r\n";
 
     private final byte[] address;
     private final IsoTime time = new IsoTime();
     private final @Nullable RecordBody[] underWay = new @Nullable RecordBody[ReportWindow.PLACES];
 
-    /** Set and read by the one thread that sends, before and while a record takes its place. */
+    /** Accessed only by the sending thread, which sets it before the record is assigned a slot. */
     private @Nullable RecordBody next;
 
     RecordReports(String clusterId, String topic) {
@@ -29,7 +29,7 @@ final class RecordReports implements ReportFormat {
         this.address = fixed.toByteArray();
     }
 
-    /** Sets the record that the next place is for. */
+    /** Sets the record for the next slot. */
     void next(RecordBody record) {
         next = record;
     }
@@ -52,7 +52,7 @@ final class RecordReports implements ReportFormat {
         underWay[place] = null;
     }
 
-    /** The report's members, without braces. */
+    /** Writes the report's fields, without braces. */
     void members(
             JsonBytes out,
             @Nullable RecordBody record,
@@ -92,11 +92,14 @@ final class RecordReports implements ReportFormat {
         out.raw((byte) '}').ascii(END);
     }
 
-    /** The status as the code, and what says more in the text, as Confluent's proxy has it. */
+    /**
+     * Writes the HTTP status as the code, and the more specific code in the message, as Confluent's
+     * REST Proxy does.
+     */
     static void error(JsonBytes out, Problem problem) {
         int code =
                 switch (problem.errorCode()) {
-                    // A record that can never be written has a number of its own.
+                    // A record that can never be written has its own error code.
                     case 422 -> RecordBody.PAYLOAD;
                     case Problem.UNKNOWN_TOPIC -> Problem.UNKNOWN_TOPIC_PARTITION;
                     default -> problem.errorCode();

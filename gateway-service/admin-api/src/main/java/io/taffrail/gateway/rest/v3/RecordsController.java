@@ -25,8 +25,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Records by version 3: JSON objects that follow each other, each answered in its turn while more
- * may come, or a few of them as one batch.
+ * The v3 produce API. It accepts a stream of JSON objects, each of which gets its response in order
+ * while the request is still open, or a small batch.
  */
 @RestController
 @RequestMapping("/v3/clusters/{cluster}/topics/{topic}")
@@ -46,7 +46,7 @@ public final class RecordsController {
         this.clock = clock;
     }
 
-    /** 200 once the first byte is read, whatever becomes of the records: each has its own code. */
+    /** Returns 200 once the first byte is read. Each record has its own status code. */
     @PostMapping("/records")
     @Operation(summary = "Produce records from a stream of JSON objects")
     void stream(
@@ -71,7 +71,7 @@ public final class RecordsController {
         }
     }
 
-    /** 207 with what became of each entry. */
+    /** Returns 207 with the result of each entry. */
     @PostMapping("/records:batch")
     @Operation(summary = "Produce up to ten records, each with an id that identifies its result")
     void batch(

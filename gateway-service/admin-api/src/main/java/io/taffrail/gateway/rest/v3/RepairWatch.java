@@ -38,7 +38,8 @@ public final class RepairWatch implements AutoCloseable {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("repair").factory());
 
-    // Owned by the thread. A broker that comes back has a new epoch, or is seen alive.
+    // Owned by the thread. A broker that returns has a new epoch or is unfenced, which resets its
+    // entry.
     private final Map<NodeImage, Long> downSinceNs = new HashMap<>();
     private Set<Integer> dueBefore = Set.of();
     private String logged = "";

@@ -11,12 +11,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonDeserialize;
 
-/** What version 3 is asked with. Clients send null for what they leave out, so all may be null. */
+/**
+ * The request bodies of the v3 API. Clients send null for omitted fields, so every field is
+ * nullable.
+ */
 final class Requests {
 
     private Requests() {}
 
-    /** The partition that those two name; each must be given. */
+    /** The partition with this topic and number, both of which are required. */
     static TopicPartition partition(@Nullable String topic, @Nullable Integer partition) {
         if (topic == null || partition == null) {
             throw Cluster.invalid("Each partition requires both topic_name and partition_id.");
@@ -24,7 +27,7 @@ final class Requests {
         return new TopicPartition(topic, partition);
     }
 
-    /** A topic to create, or only to check whether it could be. */
+    /** A topic to create, or only to validate. */
     record NewTopic(
             @JsonProperty("topic_name") @Nullable String topicName,
             @JsonProperty("partitions_count") @Nullable Integer partitionsCount,
@@ -34,12 +37,12 @@ final class Requests {
             @Nullable List<NamedValue> configs,
             @JsonProperty("validate_only") @Nullable Boolean validateOnly) {}
 
-    /** The brokers of one partition, the preferred leader first. */
+    /** The replicas of one partition, the preferred leader first. */
     record Assignment(
             @JsonProperty("partition_id") int partitionId,
             @JsonProperty("broker_ids") List<Integer> brokerIds) {}
 
-    /** The number of partitions that a topic is to have. */
+    /** A topic's new partition count. */
     record TopicChange(@JsonProperty("partitions_count") @Nullable Integer partitionsCount) {}
 
     /** A setting and its value. */
@@ -48,7 +51,7 @@ final class Requests {
     /** A setting's new value. */
     record Value(@Nullable String value) {}
 
-    /** Several changes that are made together or not at all, or are only checked. */
+    /** Several changes that are applied atomically, or only validated. */
     record Alterations(
             @Nullable List<Alteration> data,
             @JsonProperty("validate_only") @Nullable Boolean validateOnly) {
@@ -58,7 +61,7 @@ final class Requests {
         }
     }
 
-    /** Changes of the settings of several topics, each topic by itself. */
+    /** Changes to the settings of several topics, each applied independently. */
     record TopicsAlterations(
             @Nullable List<TopicAlterations> data,
             @JsonProperty("validate_only") @Nullable Boolean validateOnly) {}
@@ -69,11 +72,10 @@ final class Requests {
             @Nullable List<Alteration> configs) {}
 
     /**
-     * Other replicas for one partition.
-     *
+     * The new replicas of one partition.
      * @param replicas the brokers, the preferred leader first
-     * @param allowReplicationFactorChange whether there may be more or fewer than before; true by
-     *     default
+     * @param allowReplicationFactorChange whether the number of replicas may change; true by
+     * default
      */
     record Replicas(
             @Nullable List<Integer> replicas,
@@ -96,30 +98,31 @@ final class Requests {
         }
     }
 
-    /** The brokers that a partition is to have, or null to go back to those that it had. */
+    /** A partition's target replicas, or null to cancel its reassignment. */
     record Reassignment(
             @JsonProperty("topic_name") @Nullable String topicName,
             @JsonProperty("partition_id") @Nullable Integer partitionId,
             @Nullable List<Integer> replicas) {}
 
-    /** PREFERRED or UNCLEAN, for some partitions or, without any, for all. */
+    /**
+     * A PREFERRED or UNCLEAN election for the listed partitions, or for all if the list is absent.
+     */
     record Election(
             @JsonProperty("election_type") @Nullable String electionType,
             @Nullable List<PartitionName> partitions) {}
 
-    /** A controller that is to vote, and where it listens for the others. */
+    /** A controller to add as a voter, and the address of its quorum listener. */
     record Voter(
             @JsonProperty("controller_id") @Nullable Integer controllerId,
             @Nullable String host,
             @Nullable Integer port) {}
 
     /**
-     * Where a group is to go on.
-     *
-     * @param to in one word, as {@link Position} has them; a number is an offset
-     * @param topics all partitions of these
-     * @param partitions these, beside those of the topics; without both fields the reset is about
-     *     all that the group has committed, or about those that the word names
+     * A group's new position.
+     * @param to a {@link Position} expression; a number is an offset
+     * @param topics selects all partitions of these topics
+     * @param partitions selects additional partitions; without both fields, the reset covers all of
+     * the group's committed offsets, or the partitions that the expression names
      */
     record OffsetReset(
             @Nullable String to,
@@ -127,20 +130,20 @@ final class Requests {
             @Nullable List<PartitionName> partitions) {}
 
     /**
-     * Which records of a topic are to go.
-     *
-     * @param before the first that stays, in one word, as {@link PurgePlan} reads it
-     * @param partitions only of these; if absent, of all that the word is about
+     * The records of a topic to delete.
+     * @param before the first record to keep, in the syntax of {@link PurgePlan}
+     * @param partitions restricts the deletion to these; if absent, all partitions that the
+     * expression covers
      */
     record RecordDeletion(@Nullable String before, @Nullable List<Integer> partitions) {}
 
     /** Several ACLs to create. */
     record NewAcls(@Nullable List<AclWords> data) {}
 
-    /** What a user signs in with. */
+    /** A user's new password. */
     record NewPassword(@Nullable String password) {
 
-        /** Without it, since it does not belong into logs. */
+        /** Omits the password, which must not be logged. */
         @Override
         public String toString() {
             return "a new password";
@@ -148,10 +151,9 @@ final class Requests {
     }
 
     /**
-     * A key for a program.
-     *
-     * @param userName as whom it signs in; the caller without one
-     * @param expiresAt in ISO 8601; null for a key that does not end
+     * A new API key.
+     * @param userName the user that it authenticates as; defaults to the caller
+     * @param expiresAt in ISO 8601; null for a key that never expires
      */
     record NewApiKey(
             @JsonProperty("user_name") @Nullable String userName,
@@ -181,6 +183,6 @@ final class Requests {
             @JsonProperty("topic_name") @Nullable String topicName,
             @JsonProperty("partition_id") @Nullable Integer partitionId) {}
 
-    /** SET (the default) or DELETE, which goes back to the default value. */
+    /** A change of one setting: SET (the default), or DELETE, which restores the default value. */
     record Alteration(@Nullable String name, @Nullable String value, @Nullable String operation) {}
 }

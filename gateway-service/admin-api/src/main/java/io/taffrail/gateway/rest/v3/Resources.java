@@ -7,28 +7,27 @@ import io.taffrail.protocol.wire.BrokerCompaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The answers of version 3, each with its kind, its address and its resource name. */
+/** The response bodies of the v3 API, each with its kind, URL and resource name. */
 final class Resources {
 
     private Resources() {}
 
-    /** Where the resource is, and what it is called whatever the address. */
+    /** A resource's URL, and its resource name, which does not depend on the URL. */
     record Metadata(String self, @JsonProperty("resource_name") @Nullable String resourceName) {}
 
-    /** The address of the list; {@code next} is always null, since lists are complete. */
+    /** The URL of a list. {@code next} is always null, because lists are not paged. */
     record ListMetadata(String self, @Nullable String next) {}
 
-    /** Another resource's address. */
+    /** The URL of a related resource. */
     record Link(String related) {}
 
     /** Several resources of one kind. */
     record Listing<T>(String kind, ListMetadata metadata, List<T> data) {}
 
     /**
-     * The cluster, and where its parts are.
-     *
-     * @param authorizedOperations what the caller may do with it, which is not in Confluent's API;
-     *     empty unless it is asked for
+     * The cluster, with links to its resources.
+     * @param authorizedOperations the operations that the caller may perform on it; empty unless
+     * requested, and not in Confluent's API
      */
     record Cluster(
             String kind,
@@ -43,7 +42,7 @@ final class Resources {
             @JsonProperty("partition_reassignments") Link partitionReassignments,
             @JsonProperty("authorized_operations") List<Operation> authorizedOperations) {}
 
-    /** A broker that is alive. */
+    /** A live broker. */
     record Broker(
             String kind,
             Metadata metadata,
@@ -57,8 +56,8 @@ final class Resources {
 
     /**
      * A topic.
-     *
-     * @param authorizedOperations what the caller may do with it; empty unless it is asked for
+     * @param authorizedOperations the operations that the caller may perform on it; empty unless
+     * requested
      */
     record Topic(
             String kind,
@@ -74,9 +73,8 @@ final class Resources {
             @JsonProperty("authorized_operations") List<Operation> authorizedOperations) {}
 
     /**
-     * A partition; without a leader while none is elected.
-     *
-     * @param compaction only of a topic that is compacted, while the leader tells it
+     * A partition. Its leader is null while none is elected.
+     * @param compaction present only for a compacted topic whose leader reports it
      */
     record Partition(
             String kind,
@@ -90,12 +88,12 @@ final class Resources {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Compaction compaction) {}
 
     /**
-     * How far the leader's log is compacted. What is written now is not counted.
-     *
-     * @param dirtyRatio the part that is not compacted, from 0 to 1
-     * @param compactedMs when it was compacted last, in milliseconds since 1970; null for never
-     * @param savedBytes what compaction has taken off this log
-     * @param failure why it cannot be compacted now
+     * The compaction progress of the leader's log, excluding the active segment.
+     * @param dirtyRatio the uncompacted fraction, from 0 to 1
+     * @param compactedMs the time of the last compaction, in epoch milliseconds; null if there was
+     * none
+     * @param savedBytes the bytes that compaction has removed from this log
+     * @param failure why the log currently cannot be compacted
      */
     record Compaction(
             @JsonProperty("clean_offset") long cleanOffset,
@@ -120,7 +118,7 @@ final class Resources {
         }
     }
 
-    /** A partition's copy on one broker. */
+    /** A partition's replica on one broker. */
     record Replica(
             String kind,
             Metadata metadata,
@@ -132,7 +130,7 @@ final class Resources {
             @JsonProperty("is_in_sync") boolean isInSync,
             Link broker) {}
 
-    /** A setting of a topic, as it holds now. */
+    /** The effective value of a topic setting. */
     record TopicConfig(
             String kind,
             Metadata metadata,
@@ -147,12 +145,12 @@ final class Resources {
             List<Synonym> synonyms) {}
 
     /**
-     * A setting of one broker, as it holds there; a sensitive one has no value here. The last three
-     * are not in Confluent's API, and null for a setting that only a broker of another build knows.
-     *
+     * The effective value of a setting on one broker, omitted if it is sensitive. The last three
+     * fields are not in Confluent's API, and are null for a setting that only another release
+     * knows.
      * @param type as in {@code ConfigType}
-     * @param documentation a sentence for people
-     * @param hasEffect whether Taffrail does anything with it
+     * @param documentation a one-sentence description
+     * @param hasEffect whether Taffrail uses the setting
      */
     record BrokerConfig(
             String kind,
@@ -170,7 +168,7 @@ final class Resources {
             @Nullable String documentation,
             @JsonProperty("has_effect") @Nullable Boolean hasEffect) {}
 
-    /** The topics of several whose settings were not changed, and why. */
+    /** The topics of a multi-topic request whose settings were not changed. */
     record TopicFailures(List<TopicFailure> failures) {}
 
     /** Why a topic's settings were not changed. */
@@ -179,7 +177,7 @@ final class Resources {
             @JsonProperty("error_code") int errorCode,
             String message) {}
 
-    /** A setting that all brokers were given. */
+    /** A dynamic setting for all brokers. */
     record ClusterConfig(
             String kind,
             Metadata metadata,
@@ -193,7 +191,7 @@ final class Resources {
             String source,
             List<Synonym> synonyms) {}
 
-    /** Where a partition begins and ends; an end that was not asked for is null. */
+    /** A partition's start and end offsets. An offset that was not requested is null. */
     record PartitionOffsets(
             String kind,
             Metadata metadata,
@@ -203,6 +201,6 @@ final class Resources {
             @JsonProperty("earliest_offset") @Nullable Long earliestOffset,
             @JsonProperty("latest_offset") @Nullable Long latestOffset) {}
 
-    /** A place that has a value for a setting; the first one holds. */
+    /** One source of a setting's value. The first in a list takes effect. */
     record Synonym(String name, String value, String source) {}
 }

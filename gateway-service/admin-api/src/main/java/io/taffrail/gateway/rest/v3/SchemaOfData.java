@@ -12,12 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schema of a key or a value of version 3, which names it by {@code schema_id}, {@code
- * schema_version} or {@code schema}, or means the newest one of its subject.
+ * Resolves the schema of a key or value in a v3 produce request. It is specified by {@code
+ * schema_id}, {@code schema_version} or {@code schema}, and defaults to the subject's latest
+ * version.
  */
 final class SchemaOfData {
 
-    /** By their names in this API. */
+    /** The schema types by their names in this API. */
     static final Map<String, SchemaType> TYPES =
             Map.of(
                     "AVRO", SchemaType.AVRO,
@@ -28,7 +29,7 @@ final class SchemaOfData {
 
     /**
      * @param member the key or the value
-     * @param type one of {@link #TYPES}, or null when the schema says it
+     * @param type one of {@link #TYPES}, or null to use the schema's type
      */
     static DataType find(JsonObject member, @Nullable String type, RequestSchemas schemas)
             throws Malformed {
@@ -88,7 +89,7 @@ final class SchemaOfData {
         return number.intValue();
     }
 
-    /** Of a format that has no schemas. */
+    /** Returns a format without a schema, and rejects any schema fields. */
     static DataType without(JsonObject member, String type) throws Malformed {
         JsonObject members = member.object();
         while (members.next()) {

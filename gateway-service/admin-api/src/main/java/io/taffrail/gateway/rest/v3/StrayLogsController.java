@@ -13,7 +13,7 @@ import io.taffrail.gateway.rest.v3.StrayResources.StrayLogList;
 import io.taffrail.gateway.rest.v3.StrayResources.StrayRemoval;
 import io.taffrail.gateway.rest.v3.StrayResources.StraySelection;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -42,7 +42,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists, adopts and removes the logs that brokers have set aside (docs/guides/recovery.md). */
+/**
+ * Lists, adopts and removes the stray logs that brokers have moved aside (docs/guides/recovery.md).
+ */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}", produces = "application/json")
 @Tag(name = "clusters and brokers (v3)")
@@ -139,7 +141,7 @@ public final class StrayLogsController {
                         Cluster.given(
                                 retry(
                                         () -> cluster.brokers().strays(log.brokerId(), adoption),
-                                        reason -> reason == Rejection.UNKNOWN_TOPIC_OR_PARTITION));
+                                        reason -> reason == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
                     });
         }
         var adopted = new ArrayList<AdoptedLog>();
@@ -249,20 +251,20 @@ public final class StrayLogsController {
         return filled;
     }
 
-    /** An adopted log rejects reads until the controller has elected it. */
+    /** An adopted log rejects reads until the controller has elected its replica. */
     private long awaitEnd(TopicPartition partition) {
         Answer<Long> end = retry(() -> reader.offset(partition, PartitionReader.LATEST), _ -> true);
         return Cluster.given(
                 end instanceof Answer.Given<Long>
                         ? end
                         : Answer.<Long>refused(
-                                Rejection.REQUEST_TIMED_OUT,
+                                ErrorCode.REQUEST_TIMED_OUT,
                                 "The log was adopted, but %s is not readable after %d ms. See `taffrail cluster health`."
                                         .formatted(partition, RETRIES_MAX * RETRY_MS)));
     }
 
     static <T> Answer<T> retry(
-            Supplier<CompletableFuture<Answer<T>>> request, Predicate<Rejection> isRetriable) {
+            Supplier<CompletableFuture<Answer<T>>> request, Predicate<ErrorCode> isRetriable) {
         for (int retries = 0; ; retries++) {
             Answer<T> response = request.get().join();
             if (retries == RETRIES_MAX

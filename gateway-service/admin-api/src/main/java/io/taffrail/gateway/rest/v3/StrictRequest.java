@@ -1,4 +1,6 @@
 package io.taffrail.gateway.rest.v3;
 
-/** A body whose unknown members are refused, since without them it would mean something else. */
+/**
+ * A request body whose unknown fields are rejected, because ignoring them would change its meaning.
+ */
 public interface StrictRequest {}

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The settings of topics, with where each value comes from. */
+/** Topic settings, with the source of each value. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/topics", produces = "application/json")
 @Tag(name = "topic settings (v3)")
@@ -88,7 +88,7 @@ public final class TopicConfigsController {
         return alter(clusterId, topic, List.of(ConfigChanges.set(name, value)), false);
     }
 
-    /** Back to the default. */
+    /** Reverts to the default. */
     @DeleteMapping("/{topic}/configs/{name}")
     ResponseEntity<Void> reset(
             @PathVariable("cluster") String clusterId,

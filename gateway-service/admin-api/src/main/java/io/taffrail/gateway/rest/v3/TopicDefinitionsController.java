@@ -37,8 +37,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Topics as files: what a GET gives can be kept, edited, and sent back with a PUT, to this cluster
- * or to another one. Confluent's API has no such path.
+ * Exports and imports topic definitions. The result of a GET can be stored, edited, and sent with a
+ * PUT to this or another cluster. These paths are not in Confluent's API.
  */
 @RestController
 @RequestMapping("/v3/clusters/{cluster}/topic-definitions")
@@ -200,7 +200,7 @@ public final class TopicDefinitionsController {
                 planId);
     }
 
-    /** With the effective values of the settings, which a topic may inherit. */
+    /** Includes the effective values of the settings, which a topic may inherit. */
     private Plan targets(ImportPlan plan, MetadataImage image) {
         Map<ConfigResource, List<ConfigChange>> settings = new LinkedHashMap<>();
         for (TopicChange change : plan.changes()) {

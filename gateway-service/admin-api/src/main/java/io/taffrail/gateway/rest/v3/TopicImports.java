@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Makes the changes of an {@link ImportPlan}. The controller checks all of them before the first
- * one is made. When it fails in between, the same file can be sent again, since what was done is no
- * change any more.
+ * Applies an {@link ImportPlan}. The controller validates all changes before the first is applied.
+ * After a partial failure, the same file can be imported again, because the applied changes are
+ * then no-ops.
  */
 public final class TopicImports {
 
-    /** Topics whose changes are under way together. */
+    /** The number of topics that are changed concurrently. */
     private static final int AT_ONCE = 64;
 
     private static final int DEFAULT = -1;
@@ -39,7 +39,7 @@ public final class TopicImports {
         this.cluster = cluster;
     }
 
-    /** Refuses the plan when the controller would refuse a part of it. */
+    /** Rejects the plan if the controller would reject any part of it. */
     void check(List<TopicChange> changes) {
         inPortions(changes, true);
     }
@@ -85,7 +85,7 @@ public final class TopicImports {
                                                 remedy))));
     }
 
-    /** The partitions first, so that a refusal of them leaves the settings. */
+    /** Adds partitions first, so that the settings stay unchanged if that is rejected. */
     private static CompletableFuture<Answer<Done>> ask(
             ClusterAdmin admin, TopicChange change, boolean isOnlyChecked) {
         TopicDefinition topic = change.wanted();

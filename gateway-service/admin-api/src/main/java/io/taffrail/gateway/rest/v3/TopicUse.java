@@ -10,7 +10,7 @@ import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.PartitionImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
@@ -22,9 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records and readers of a topic, for the plans that delete records.
- *
- * @param queues rejected if the cluster has none
+ * The records and consumers of a topic, for the plans that delete records.
+ * @param queues a rejection if the cluster has no queues
  */
 public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queues, Clock clock) {
 
@@ -83,8 +82,8 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
                     }
                 }
                 case Answer.Refused<Standing>(Rejected why) -> {
-                    if (why.reason() != Rejection.GROUP_ID_NOT_FOUND
-                            && why.reason() != Rejection.GROUP_AUTHORIZATION_FAILED) {
+                    if (why.reason() != ErrorCode.GROUP_ID_NOT_FOUND
+                            && why.reason() != ErrorCode.GROUP_AUTHORIZATION_FAILED) {
                         return null;
                     }
                 }
@@ -120,7 +119,10 @@ public record TopicUse(PartitionReader reader, Answer<WorkQueue.Directory> queue
         return recordsBefore(List.of(topic), PartitionReader.LATEST);
     }
 
-    /** The same for the records that are older than that. */
+    /**
+     * The number of offsets in each partition that are older than the given age; null where it is
+     * unknown.
+     */
     List<@Nullable Long> recordsOlderThan(List<TopicImage> topics, long ageMs) {
         return recordsBefore(topics, Math.max(0, clock.nowMs() - ageMs));
     }

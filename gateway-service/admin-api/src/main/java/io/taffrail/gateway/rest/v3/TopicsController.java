@@ -29,13 +29,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Topics: list, create, look at, grow and delete. */
+/** Lists, creates, describes and deletes topics, and adds partitions. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/topics", produces = "application/json")
 @Tag(name = "topics (v3)")
 public final class TopicsController {
 
-    /** Asks for what the caller may do with each resource. */
+    /** The query parameter that requests the caller's authorized operations for each resource. */
     static final String RIGHTS = "include_authorized_operations";
 
     private static final int DEFAULT = -1;
@@ -73,7 +73,10 @@ public final class TopicsController {
                 hasRights);
     }
 
-    /** 201 with the topic and its address; 200 with what it would be when only validated. */
+    /**
+     * Returns 201 with the topic and its URL, or 200 with the planned topic if the request is only
+     * validated.
+     */
     @PostMapping
     ResponseEntity<Topic> create(
             HttpServletRequest request,
@@ -98,7 +101,7 @@ public final class TopicsController {
                                 false));
     }
 
-    /** The number of partitions can grow; it cannot shrink. */
+    /** Increases the partition count, which cannot be reduced. */
     @PatchMapping("/{topic}")
     Topic change(
             HttpServletRequest request,
@@ -245,7 +248,7 @@ public final class TopicsController {
     }
 
     /**
-     * @param hasRights whether to name what the caller may do with the topic
+     * @param hasRights whether to include the caller's authorized operations on the topic
      */
     private Topic resource(
             TopicImage topic, String clusterId, Addresses addresses, boolean hasRights) {

@@ -5,18 +5,19 @@ import io.taffrail.gateway.rest.v3.Resources.Metadata;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions. Confluent's API has none; these follow its form. */
+/** The resources for transactions. They are not in Confluent's API, but follow its conventions. */
 final class TransactionResources {
 
     private TransactionResources() {}
 
     /**
-     * The latest transaction of a transactional id. Members that only an open one has are null.
-     *
+     * The latest transaction of a transactional id. Fields that apply only to an open transaction
+     * are otherwise null.
      * @param state such as ONGOING or COMPLETE_COMMIT
      * @param startedAt in ISO 8601
-     * @param timeoutMs after which the coordinator aborts it
-     * @param partitionsCount how many it has written to; while it ends, how many are left
+     * @param timeoutMs the time after which the coordinator aborts it
+     * @param partitionsCount the partitions that it has written to; while it completes, those that
+     * remain
      * @param partitions null in a list
      */
     record Transaction(
@@ -34,11 +35,11 @@ final class TransactionResources {
             @Nullable List<PartOfTransaction> partitions) {}
 
     /**
-     * A partition that belongs to a transaction.
-     *
-     * @param startOffset of its first record there, or null when the leader does not know it
-     * @param recordsHeldBack offsets that readers of committed records cannot reach yet, for this
-     *     transaction or another one; null when the leader does not answer
+     * A partition of a transaction.
+     * @param startOffset the offset of the transaction's first record, or null if the leader does
+     * not know it
+     * @param recordsHeldBack the offsets that {@code read_committed} consumers cannot read yet,
+     * because of this or another transaction; null if the leader does not respond
      */
     record PartOfTransaction(
             @JsonProperty("topic_name") String topicName,
@@ -47,10 +48,9 @@ final class TransactionResources {
             @JsonProperty("records_held_back") @Nullable Long recordsHeldBack) {}
 
     /**
-     * A transaction that is open in a partition, as its leader has it.
-     *
-     * @param transactionalId null when no coordinator knows of it, or the caller may not know it
-     * @param isHanging whether no coordinator knows of it, so that none will end it
+     * An open transaction in a partition, as reported by its leader.
+     * @param transactionalId null if no coordinator tracks it, or the caller may not describe it
+     * @param isHanging whether no coordinator tracks it, so that it will never complete
      * @param lastRecordAt the time of its last record, in ISO 8601
      */
     record OpenInPartition(

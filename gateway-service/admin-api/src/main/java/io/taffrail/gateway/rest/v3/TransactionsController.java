@@ -22,7 +22,7 @@ import io.taffrail.gateway.rest.v3.Resources.Listing;
 import io.taffrail.gateway.rest.v3.TransactionResources.PartOfTransaction;
 import io.taffrail.gateway.rest.v3.TransactionResources.Transaction;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Sleeper;
 import io.taffrail.plan.Plan;
@@ -42,7 +42,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Transactions by their transactional ids, as their coordinators know them. */
+/** Transactions by transactional id, as reported by their coordinators. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/transactions", produces = "application/json")
 @Tag(name = "transactions (v3)")
@@ -51,9 +51,7 @@ public final class TransactionsController {
     private static final Comparator<TopicPartition> IN_ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
-    /**
-     * How often the end of a transaction is asked for, and the pause between, doubled each time.
-     */
+    /** The number of abort attempts. The backoff between them doubles each time. */
     private static final int ATTEMPTS_MAX = 9;
 
     private static final Backoff BACKOFF = new Backoff(40, 5_000);
@@ -119,7 +117,7 @@ public final class TransactionsController {
                         .toList());
     }
 
-    /** Kafka's CompleteCommit is this API's complete_commit, in any case. */
+    /** Maps this API's complete_commit, case-insensitively, to Kafka's CompleteCommit. */
     private static List<String> states(String text) {
         if (text.isEmpty()) {
             return List.of();
@@ -191,11 +189,12 @@ public final class TransactionsController {
 
     private static boolean isUnknown(Answer<Description> answer) {
         return answer instanceof Answer.Refused<Description>(Rejected why)
-                && why.reason() == Rejection.TRANSACTIONAL_ID_NOT_FOUND;
+                && why.reason() == ErrorCode.TRANSACTIONAL_ID_NOT_FOUND;
     }
 
     /**
-     * Its topics are those that the caller may describe, so the gateway itself may ask for more.
+     * The transaction lists only topics that the caller may describe, so their offsets are read
+     * with the gateway's own permissions.
      */
     private List<PartOfTransaction> partitions(Description transaction) {
         List<TopicPartition> partitions =
@@ -257,7 +256,7 @@ public final class TransactionsController {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
-                                    Rejection.INVALID_TXN_STATE,
+                                    ErrorCode.INVALID_TXN_STATE,
                                     "Transactional id "
                                             + id
                                             + " has no open transaction. The state of its last"
@@ -280,7 +279,7 @@ public final class TransactionsController {
         for (int attempt = 1; ; attempt++) {
             Answer<Done> answer = cluster.transactionDirectory().abort(found).join();
             if (answer instanceof Answer.Refused<Done>(Rejected why)
-                    && why.reason() == Rejection.INVALID_TXN_STATE) {
+                    && why.reason() == ErrorCode.INVALID_TXN_STATE) {
                 throw new ProblemException(
                         PlanRequest.changed(
                                 "The transaction of "
@@ -289,7 +288,7 @@ public final class TransactionsController {
             }
             boolean isUnderWay =
                     answer instanceof Answer.Refused<Done>(Rejected why)
-                            && why.reason() == Rejection.CONCURRENT_TRANSACTIONS;
+                            && why.reason() == ErrorCode.CONCURRENT_TRANSACTIONS;
             if (!isUnderWay || attempt == ATTEMPTS_MAX) {
                 Cluster.given(answer);
                 return ResponseEntity.noContent().build();

@@ -13,8 +13,8 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /**
- * Requests that no controller takes, in the form of the API that their path belongs to. It comes
- * after the advice of single packages.
+ * Error responses for requests that match no controller, in the format of the API that the path
+ * belongs to. Ordered after the package-specific advice.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE + 1)
 @RestControllerAdvice
@@ -30,7 +30,7 @@ public final class UnknownPaths {
         return Failures.answer(nothingAt(request.getRequestURI()), request);
     }
 
-    /** For a path that leads nowhere. */
+    /** The error for an unknown path. */
     public static Problem nothingAt(String path) {
         return Problem.notFound(
                 "There is no resource at "

@@ -17,9 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * What deleting a user removes.
- *
- * @param removesAcls false where a resource without ACLs is open to everyone
+ * The resources that are removed with a user.
+ * @param removesAcls false if a resource without ACLs is open to everyone
  */
 record UserRemoval(
         String user,
@@ -74,7 +73,10 @@ record UserRemoval(
                 salts + " " + acls);
     }
 
-    /** Below level 6, where the controller cannot do it in one step. The password goes first. */
+    /**
+     * The separate deletions for rules levels below 6, where the controller cannot do them in one
+     * step. The password is deleted first.
+     */
     List<Supplier<CompletableFuture<Answer<Done>>>> steps(AccessAdmin admin) {
         List<Supplier<CompletableFuture<Answer<Done>>>> steps = new ArrayList<>();
         if (hasPassword) {

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The users who have a password, which is good for Kafka clients (SCRAM, PLAIN) and for HTTP. */
+/** Users with a password, which is valid for Kafka clients (SCRAM, PLAIN) and for HTTP. */
 @RestController
 @RequestMapping(path = "/v3/clusters/{cluster}/users", produces = "application/json")
 @Tag(name = "users (v3)")
@@ -34,7 +34,10 @@ public final class UsersController {
 
     private final Cluster cluster;
 
-    /** Of concurrent requests to this gateway that create the same user, only one succeeds. */
+    /**
+     * Serializes creations, so that only one of several concurrent requests to this gateway creates
+     * a user.
+     */
     private final Object creation = new Object();
 
     public UsersController(Cluster cluster) {

@@ -1,7 +1,7 @@
 /**
- * Administration in the shape of Confluent's REST API, version 3: clusters, brokers, topics,
- * partitions and settings. What it reads is this node's image of the cluster; what it changes, the
- * controller changes, and an answer comes when the image shows it.
+ * The admin API, compatible with Confluent's REST API v3: clusters, brokers, topics, partitions and
+ * settings. Reads use this node's metadata image. Changes go to the controller, and the response is
+ * sent once the image reflects them.
  */
 @NullMarked
 package io.taffrail.gateway.rest.v3;

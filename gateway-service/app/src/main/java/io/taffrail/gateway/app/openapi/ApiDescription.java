@@ -167,7 +167,9 @@ public final class ApiDescription implements OpenApiCustomizer {
         });
     }
 
-    /** Programs that read the document of an earlier release expect no references here. */
+    /**
+     * Inlines a reference, because clients of an earlier release's document do not expect one here.
+     */
     private static Parameter resolve(OpenAPI api, Parameter parameter) {
         String reference = parameter.get$ref();
         return reference == null
@@ -190,7 +192,8 @@ public final class ApiDescription implements OpenApiCustomizer {
     }
 
     /**
-     * From the route, because springdoc's ids, such as {@code list_7}, change with every release.
+     * Derived from the route, because springdoc's ids, such as {@code list_7}, change with every
+     * release.
      */
     private static String operationId(Route route) {
         var id = new StringBuilder(route.method().toLowerCase(Locale.ROOT));
@@ -207,7 +210,7 @@ public final class ApiDescription implements OpenApiCustomizer {
         return id.toString();
     }
 
-    /** The description of a parameter that its operation does not describe itself. */
+    /** The default description of a parameter that its operation does not describe. */
     private static Parameter shared(OpenAPI api, String name) {
         return api.getComponents()
                 .getParameters()

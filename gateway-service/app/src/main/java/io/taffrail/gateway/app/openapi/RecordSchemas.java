@@ -76,7 +76,7 @@ public final class RecordSchemas extends ModelResolver {
         model.setRequired(required);
     }
 
-    /** A record is resolved once for each use, so a schema may have its nulls already. */
+    /** A record is resolved once for each use, so a schema may already be nullable. */
     private static Schema<?> withNulls(Schema<?> schema, java.lang.reflect.AnnotatedType type) {
         if (schema.getAnyOf() != null) {
             return schema;

@@ -10,7 +10,7 @@ import io.taffrail.gateway.http.route.RouteTable;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -52,7 +52,7 @@ public final class RouteGuard implements HandlerInterceptor {
             @Nullable Need need, CallerAccess caller, Map<?, ?> variables) {
         if (caller.scope() != null && !(need instanceof Need.Nothing)) {
             return new Rejected(
-                    Rejection.CLUSTER_AUTHORIZATION_FAILED,
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "this browser token is valid only for /topics/"
                             + caller.scope().topic()
                             + "/records, /table, /sse, /ws and /produce");
@@ -60,7 +60,7 @@ public final class RouteGuard implements HandlerInterceptor {
         return switch (need) {
             case null ->
                     new Rejected(
-                            Rejection.CLUSTER_AUTHORIZATION_FAILED,
+                            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                             "only super users can perform this operation");
             case Need.Nothing _ -> null;
             case Need.User _, Need.Listed _, Need.InBody _ -> caller.end();

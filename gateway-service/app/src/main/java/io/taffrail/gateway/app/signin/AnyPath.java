@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.security.web.firewall.FirewalledRequest;
 import org.springframework.security.web.firewall.HttpFirewall;
 
-/** Lets every path pass that the web server takes: a group may have any name. */
+/** Allows every path that the web server accepts, because a group may have any name. */
 final class AnyPath implements HttpFirewall {
 
     @Override

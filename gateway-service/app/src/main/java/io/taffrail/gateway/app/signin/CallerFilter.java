@@ -19,8 +19,8 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 
 /**
- * Tells the doors whom Spring Security has recognized. A user who has shown nothing gets no further
- * than to what is open, and may do nothing there either.
+ * Passes the user that Spring Security authenticated to the endpoints. If authentication is
+ * required, a request without credentials reaches only public routes, and has no permissions there.
  */
 final class CallerFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -31,9 +31,9 @@ final class CallerFilter extends HttpFilter {
     private final transient Predicate<HttpServletRequest> isOpen;
 
     /**
-     * @param strangers what those who show nothing may do, by their address; null where they must
-     *     sign in
-     * @param isOpen whether a request may go on all the same
+     * @param strangers the permissions of unauthenticated callers, by address; null if
+     * authentication is required
+     * @param isOpen whether a request may proceed without credentials
      */
     CallerFilter(
             CallerRights rights,

@@ -3,7 +3,10 @@ package io.taffrail.gateway.app.signin;
 import io.taffrail.gateway.http.Problem;
 import org.springframework.security.core.AuthenticationException;
 
-/** A credential may be good, but cannot be checked now. Clients retry a 503, but not a 401. */
+/**
+ * A credential may be valid, but cannot be verified at the moment. Clients retry a 503, but not a
+ * 401.
+ */
 final class CannotCheckYet extends AuthenticationException {
 
     private static final long serialVersionUID = 1L;

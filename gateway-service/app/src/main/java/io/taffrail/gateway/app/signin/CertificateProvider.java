@@ -10,10 +10,10 @@ import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 
-/** Takes over the name of a client certificate, which the connection has checked. */
+/** Authenticates by the name in a client certificate, which the TLS handshake has verified. */
 final class CertificateProvider implements AuthenticationProvider {
 
-    /** For a certificate that no rule has a name for. */
+    /** The name for a certificate that no mapping rule matches. */
     static final String NOBODY = "";
 
     private final Clock clock;

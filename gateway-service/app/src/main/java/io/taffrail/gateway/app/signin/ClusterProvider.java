@@ -53,7 +53,7 @@ final class ClusterProvider implements AuthenticationProvider {
         return new SignedIn(found.user(), found.origin(), found.expiresMs());
     }
 
-    /** No request waits for it, and one attempt a minute is enough. */
+    /** Asynchronous, so that no request waits for it, and limited to one attempt a minute. */
     private void recordUse(ApiKey key) {
         boolean isDue =
                 clock.nowMs() - key.lastUsedMs() >= USE_RECORDED_EVERY_MS && accounts.isSupported();

@@ -18,12 +18,12 @@ import javax.crypto.spec.HKDFParameterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all nodes of the cluster know and no one else does. Each use has a key of its own that
- * follows from it (RFC 5869), so any gateway accepts what another one has signed.
+ * The secret that all nodes of the cluster share. A separate key is derived from it for each
+ * purpose (RFC 5869), so any gateway accepts what another has signed.
  */
 public final class ClusterSecret {
 
-    /** The setting that nodes have for proving to each other that they are nodes. */
+    /** The setting that nodes use to authenticate to each other. */
     public static final String SETTING = "taffrail.security.node-secret-file";
 
     private static final int BYTES = 32;
@@ -45,8 +45,9 @@ public final class ClusterSecret {
     }
 
     /**
-     * @param file without one, the secret is in the metadata, or below level 6 in this process only
-     * @throws IllegalArgumentException naming a file that cannot be used
+     * @param file if null, the secret is stored in the metadata or, below level 6, only in this
+     * process
+     * @throws IllegalArgumentException if the file is unreadable or empty
      */
     public static ClusterSecret read(@Nullable Path file, Accounts accounts) {
         if (file == null) {
@@ -64,7 +65,7 @@ public final class ClusterSecret {
         }
     }
 
-    /** Whether other gateways accept what this one signs, and this one after its next start. */
+    /** Whether this gateway's signatures are accepted by other gateways and after a restart. */
     boolean isShared() {
         return ofFile != null || accounts.isSupported();
     }

@@ -19,15 +19,15 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.web.util.WebUtils;
 
 /**
- * What a browser was sent to its provider with, in a signed cookie: it may come back to another
- * gateway.
+ * Stores a pending OpenID Connect authorization request in a signed cookie, because the browser may
+ * return to another gateway.
  */
 final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2AuthorizationRequest> {
 
     private static final String NAME = "taffrail-openid";
     private static final String PATH = SecurityChain.SESSION + "/";
 
-    /** So long a user may take to sign in at the provider. */
+    /** How long a user may take to sign in at the provider. */
     private static final Duration MAX = Duration.ofMinutes(10);
 
     private final SignedTokens tokens;
@@ -69,7 +69,7 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
         return Objects.requireNonNullElse(kept.getClaimAsMap("attributes"), Map.of());
     }
 
-    /** The provider sends the browser back, and a strict cookie would not come with that. */
+    /** Uses SameSite=Lax, because a strict cookie is not sent on the redirect from the provider. */
     private static void send(
             HttpServletRequest request, HttpServletResponse response, String value, Duration age) {
         ResponseCookie cookie =

@@ -45,8 +45,8 @@ import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.web.client.RestTemplate;
 
 /**
- * People sign in at a provider of OpenID Connect. The dashboard sends them to {@code
- * /ui/v1/session/openid/provider}, and they come back with a session.
+ * Signs users in through an OpenID Connect provider. The dashboard sends them to {@code
+ * /ui/v1/session/openid/provider}, and they return with a session.
  */
 final class OpenIdSignIn {
 
@@ -55,7 +55,7 @@ final class OpenIdSignIn {
     private static final String START = SecurityChain.SESSION + "/openid";
     private static final String BACK = SecurityChain.SESSION + "/code/";
 
-    /** From where a browser comes back to, so that it holds below any path of a proxy. */
+    /** Relative to the callback URL, so that it works under any path prefix of a proxy. */
     private static final String DASHBOARD = "../../../";
 
     private static final Duration KEYS_TIMEOUT = Duration.ofSeconds(3);
@@ -72,7 +72,10 @@ final class OpenIdSignIn {
         return List.of(leave(clients, requests), comeBack(clients, sessions, requests));
     }
 
-    /** The provider is asked when a user signs in, so that a gateway starts without it. */
+    /**
+     * Queries the provider on the first sign-in, so that a gateway can start while the provider is
+     * unavailable.
+     */
     private ClientRegistration registration() {
         ClientRegistration known = registration;
         if (known == null) {

@@ -14,8 +14,8 @@ import org.springframework.security.oauth2.jwt.JwtClaimNames;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
 /**
- * Tokens with which pages in browsers read and write a few records as the user who made them. Every
- * gateway with the secret of the nodes accepts them.
+ * Browser tokens, which let a web page read and write a limited set of records as the user who
+ * created the token. Every gateway with the cluster secret accepts them.
  */
 final class PageTokens implements AuthenticationProvider {
 
@@ -32,7 +32,7 @@ final class PageTokens implements AuthenticationProvider {
     }
 
     /**
-     * @param user as whom a page acts
+     * @param user the user that the page acts as
      */
     String make(String user, Origin origin, TokenScope scope, Instant from, Instant until) {
         return tokens.sign(

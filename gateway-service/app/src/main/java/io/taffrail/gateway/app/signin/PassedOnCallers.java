@@ -14,14 +14,15 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
 /**
- * Gateways tell each other whose request one passes on to another, in a token that only they can
- * sign. So the other one needs no credentials of the client, which may be a certificate.
+ * Identifies the caller of a request that one gateway forwards to another, with a token that only
+ * gateways can sign. The receiving gateway thus does not need the client's credentials, which may
+ * be a certificate.
  */
 final class PassedOnCallers implements AuthenticationProvider, CallerProofs {
 
     private static final String HOST = "host";
 
-    /** More than a poll takes. */
+    /** Longer than a poll takes. */
     private static final Duration LASTS = Duration.ofMinutes(5);
 
     private final SignedTokens tokens;
@@ -36,7 +37,7 @@ final class PassedOnCallers implements AuthenticationProvider, CallerProofs {
     public String of(CallerAccess access) {
         Caller caller = access.caller();
         Instant now = Instant.ofEpochMilli(clock.nowMs());
-        // Tokens count whole seconds, and their end must be after their start.
+        // Token times are in whole seconds, and the expiry must be after the issue time.
         long lastsMs =
                 Math.clamp(
                         access.credential().expiresMs() - now.toEpochMilli(),

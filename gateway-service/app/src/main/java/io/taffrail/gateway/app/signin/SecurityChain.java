@@ -24,13 +24,13 @@ import org.springframework.security.web.util.matcher.AnyRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /**
- * The filters of Spring Security that recognize a user, in their order. They are put together here
- * and not by its configuration classes, which bring others: those read the bodies of forms, which
- * are records, or keep sessions in memory.
+ * The Spring Security filters that authenticate a user, in order. They are assembled here because
+ * Spring's configuration classes add other filters, which read form bodies (records, in this API)
+ * or keep sessions in memory.
  */
 final class SecurityChain {
 
-    /** The session of a browser: POST signs in, DELETE signs out. */
+    /** The browser session: POST signs in, DELETE signs out. */
     static final String SESSION = "/ui/v1/session";
 
     private final SessionCookies sessions;
@@ -44,9 +44,9 @@ final class SecurityChain {
     }
 
     /**
-     * @param users recognizes them
-     * @param further come before those that ask for credentials
-     * @param last gets every request with what was found out
+     * @param users authenticates credentials
+     * @param further run before the filters that read credentials
+     * @param last receives every request, with the result of authentication
      */
     Filter of(AuthenticationManager users, List<Filter> further, Filter last) {
         List<Filter> filters = new ArrayList<>();
@@ -61,8 +61,8 @@ final class SecurityChain {
         var proxy =
                 new FilterChainProxy(
                         new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters));
-        // Names of groups and topics stand in paths. What a caller may do does not depend on them:
-        // each door decides by the name that it uses.
+        // Paths contain group and topic names. Authorization does not depend on the path: each
+        // endpoint checks the name that it actually uses.
         proxy.setFirewall(new AnyPath());
         proxy.afterPropertiesSet();
         return proxy;

@@ -25,8 +25,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Who is signed in at the dashboard. Where users are asked, a filter signs them in and out before
- * these methods.
+ * The dashboard's session. If authentication is required, a filter handles sign-in and sign-out
+ * before these methods are reached.
  */
 @RestController
 @RequestMapping(path = SecurityChain.SESSION)
@@ -44,13 +44,13 @@ public final class SessionController {
     }
 
     /**
-     * @param isAsked whether one must sign in here
-     * @param hasOpenId whether one can do so at a provider of OpenID Connect
-     * @param user null for a user who has not signed in
-     * @param onCluster the operations that the user may do on the cluster itself
-     * @param createsTopics whether there are topics that the user may create
-     * @param clusterId null before the sign-in
-     * @param hasConnect whether the dashboard shows connectors of Kafka Connect
+     * @param isAsked whether authentication is required
+     * @param hasOpenId whether users can sign in through an OpenID Connect provider
+     * @param user null if the user has not signed in
+     * @param onCluster the operations that the user may perform on the cluster resource
+     * @param createsTopics whether the user may create any topic
+     * @param clusterId null before sign-in
+     * @param hasConnect whether the dashboard shows Kafka Connect connectors
      * @param isRestricted whether ACLs apply to the user, so that lists may omit resources
      */
     public record Session(
@@ -63,7 +63,7 @@ public final class SessionController {
             boolean hasConnect,
             boolean isRestricted) {}
 
-    /** Who the user is, and what that user may do on the cluster. */
+    /** Returns the current user and the user's permissions on the cluster. */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     Session session() {
         CallerAccess caller = HttpCall.callerOfThread();
@@ -82,12 +82,12 @@ public final class SessionController {
                 !now.isUnlimited());
     }
 
-    /** A user who shows nothing has no name of his own. */
+    /** A caller without credentials is reported as anonymous. */
     private static String name(Principal user) {
         return (user.isNode() ? Principal.ANONYMOUS : user).name();
     }
 
-    /** Signs in: the answer has a cookie for the dashboard and its API. */
+    /** Signs in. The response sets a cookie for the dashboard and its API. */
     @PostMapping(consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void signIn(@RequestParam String username, @RequestParam String password) {

@@ -31,8 +31,8 @@ import org.springframework.security.web.context.SecurityContextRepository;
 import org.springframework.web.util.WebUtils;
 
 /**
- * The session of a browser, in a signed cookie: no gateway keeps any, so each one accepts it. It
- * ends at its time, and at sign-out, and when its origin is revoked.
+ * Stores a browser session in a signed cookie. Gateways keep no session state, so any of them
+ * accepts it. A session ends when it expires, at sign-out, or when its origin is revoked.
  */
 final class SessionCookies implements SecurityContextRepository {
 
@@ -72,7 +72,7 @@ final class SessionCookies implements SecurityContextRepository {
 
     private @Nullable SignedIn user(HttpServletRequest request) {
         Cookie cookie = WebUtils.getCookie(request, NAME);
-        // Browsers also send it with requests of other pages of the same site.
+        // Browsers also send the cookie with requests from other origins on the same site.
         if (cookie == null || OriginFilter.isOfForeignPage(request)) {
             return null;
         }
@@ -112,7 +112,7 @@ final class SessionCookies implements SecurityContextRepository {
         send(request, response, session, max);
     }
 
-    /** Signs the browser out, and revokes copies of its cookie and what was derived from it. */
+    /** Signs the browser out, and revokes copies of its cookie and credentials derived from it. */
     void delete(HttpServletRequest request, HttpServletResponse response) {
         SignedIn user = user(request);
         String session = user == null ? "" : user.credential().origin().session();
@@ -145,7 +145,7 @@ final class SessionCookies implements SecurityContextRepository {
         response.addHeader(HttpHeaders.SET_COOKIE, cookie.toString());
     }
 
-    /** Whether the browser uses TLS, if only as far as a proxy. */
+    /** Whether the browser uses TLS, even if a proxy terminates it. */
     static boolean isEncrypted(HttpServletRequest request) {
         return request.isSecure() || ClientAddress.base(request).startsWith("https:");
     }

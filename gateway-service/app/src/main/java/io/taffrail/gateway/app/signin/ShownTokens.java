@@ -14,8 +14,8 @@ import org.springframework.security.oauth2.server.resource.authentication.Bearer
 import org.springframework.security.web.authentication.AuthenticationConverter;
 
 /**
- * Finds the token or the API key of a request: in {@code X-API-Key} or {@code Authorization}, or,
- * where a page cannot set headers, among the subprotocols of a WebSocket or in the query.
+ * Extracts the token or API key from a request: from {@code X-API-Key} or {@code Authorization} or,
+ * where a browser cannot set headers, from the WebSocket subprotocols or the query string.
  */
 final class ShownTokens implements AuthenticationConverter {
 
@@ -55,7 +55,7 @@ final class ShownTokens implements AuthenticationConverter {
         };
     }
 
-    /** Whether a page opens a WebSocket with a token. Other clients send no origin. */
+    /** Whether a browser is opening a WebSocket with a token. Other clients send no origin. */
     static boolean isBrowserHandshake(HttpServletRequest request) {
         return request.getMethod().equals("GET")
                 && "websocket".equalsIgnoreCase(request.getHeader("Upgrade"))
@@ -95,7 +95,10 @@ final class ShownTokens implements AuthenticationConverter {
         return null;
     }
 
-    /** What is not encoded so is no token either, and is refused as one. */
+    /**
+     * Returns text that is not valid base64url unchanged, so that it is rejected as an invalid
+     * token.
+     */
     private static String decoded(String text) {
         try {
             return new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);

@@ -14,7 +14,7 @@ import io.taffrail.kernel.access.Creator.Unauthenticated;
 import io.taffrail.kernel.access.Principal;
 import io.taffrail.kernel.config.ListenerConfigs;
 import io.taffrail.kernel.config.ListenerSettings;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.security.CertificateNames;
 import io.taffrail.protocol.security.JwtValidator;
@@ -34,7 +34,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
-/** Finds out who a gateway's HTTP clients are, as its settings say. */
+/** Authenticates a gateway's HTTP clients according to its settings. */
 public final class SignIn {
 
     private final SignInSettings settings;
@@ -51,8 +51,8 @@ public final class SignIn {
     private @Nullable PageTokens pageTokens;
 
     /**
-     * @param accounts the users of the cluster
-     * @param refused counts wrong credentials
+     * @param accounts the cluster's users
+     * @param refused counts invalid credentials
      */
     public SignIn(
             SignInSettings settings,
@@ -72,12 +72,12 @@ public final class SignIn {
         this.callers = new SignedTokens(secret, "callers", accounts, clock);
     }
 
-    /** Whether clients are asked who they are, as the rules are now. */
+    /** Whether the current rules enable authentication. */
     public boolean isAsked() {
         return settings.mode() != SignInMode.AUTO || rights.rules().settings().areAclsOn();
     }
 
-    /** How work runs on this gateway that was configured without credentials. */
+    /** How this gateway runs work that was configured without credentials. */
     public Unauthenticated unauthenticated() {
         return settings.isTransition()
                 ? Unauthenticated.UNRESTRICTED
@@ -86,12 +86,12 @@ public final class SignIn {
                         : Unauthenticated.ANONYMOUS;
     }
 
-    /** Whether people can sign in at a provider of OpenID Connect. */
+    /** Whether users can sign in through an OpenID Connect provider. */
     public boolean hasOpenId() {
         return settings.openId() != null;
     }
 
-    /** For requests that this gateway passes on to others. */
+    /** Identifies the caller in requests that this gateway forwards to other gateways. */
     public CallerProofs proofs() {
         return caller -> isAsked() && secret.isShared() ? passedOn().of(caller) : null;
     }
@@ -105,7 +105,7 @@ public final class SignIn {
     }
 
     /**
-     * @param isOpen whether a request may go on without a user
+     * @param isOpen whether a request may proceed without authentication
      */
     public SignInFilter filter(Predicate<HttpServletRequest> isOpen, HandshakeRejection sockets) {
         return new SignInFilter(
@@ -115,7 +115,7 @@ public final class SignIn {
                 request -> accounts.users() == AccessImage.UNKNOWN && needsUsers(request, isOpen));
     }
 
-    /** Health checks and static files are served before the users are known. */
+    /** Health checks and static files are served before the users are loaded. */
     private static boolean needsUsers(
             HttpServletRequest request, Predicate<HttpServletRequest> isOpen) {
         return !isOpen.test(request)
@@ -125,7 +125,8 @@ public final class SignIn {
                 || request.getServletPath().startsWith(SecurityChain.SESSION);
     }
 
-    // What follows is made when it is first needed: while no one is asked, it never is.
+    // This and the following components are created lazily, so never while authentication is
+    // disabled.
 
     PageTokens pageTokens() {
         synchronized (lock) {
@@ -160,7 +161,7 @@ public final class SignIn {
         }
     }
 
-    /** For clients that show a token or a key in a frame of their socket. */
+    /** Authenticates clients that send a token or an API key in a WebSocket frame. */
     public TokenSignIn tokens() {
         return (token, host) -> {
             try {
@@ -168,11 +169,11 @@ public final class SignIn {
                         recognizing().authenticate(new BearerTokenAuthenticationToken(token));
                 return Answer.of(((SignedIn) found).access(rights, host));
             } catch (CannotCheckYet e) {
-                return Answer.refused(Rejection.NETWORK_EXCEPTION, e.problem().detail());
+                return Answer.refused(ErrorCode.NETWORK_EXCEPTION, e.problem().detail());
             } catch (AuthenticationException | IllegalArgumentException e) {
                 refused.increment();
                 return Answer.refused(
-                        Rejection.SASL_AUTHENTICATION_FAILED,
+                        ErrorCode.SASL_AUTHENTICATION_FAILED,
                         e instanceof CredentialsExpiredException
                                 ? String.valueOf(e.getMessage())
                                 : "the token is invalid or expired");

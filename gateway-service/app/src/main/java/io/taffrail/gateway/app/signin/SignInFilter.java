@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Finds out whose request it is, before any door gets it. While no one is asked, it costs a look at
- * the rules and Spring Security is not even loaded.
+ * Identifies the caller before a request reaches an endpoint. While authentication is disabled, it
+ * only checks the rules, and Spring Security is not loaded.
  */
 public final class SignInFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -29,8 +29,8 @@ public final class SignInFilter extends HttpFilter {
     private final transient Predicate<HttpServletRequest> isTooEarly;
 
     /**
-     * @param isAsked whether clients are asked who they are, as the rules are now
-     * @param security gives the filters of Spring Security, which it makes once
+     * @param isAsked whether the current rules enable authentication
+     * @param security supplies the Spring Security filters, which it creates once
      */
     SignInFilter(
             BooleanSupplier isAsked,

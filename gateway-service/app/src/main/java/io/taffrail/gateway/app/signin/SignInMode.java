@@ -2,16 +2,16 @@ package io.taffrail.gateway.app.signin;
 
 import io.taffrail.kernel.access.AccessRules;
 
-/** Whether HTTP clients are asked who they are. */
+/** Whether HTTP clients must authenticate. */
 public enum SignInMode {
-    /** When there is an authorizer, on this node or on the controllers. */
+    /** Required if this node or the controllers have an authorizer. */
     AUTO,
-    /** Always; without an authorizer every user may do everything. */
+    /** Always required. Without an authorizer, every authenticated user has all permissions. */
     REQUIRED,
-    /** A user who shows nothing is the user ANONYMOUS, for whom there can be ACLs. */
+    /** A client without credentials is the user ANONYMOUS, which ACLs can name. */
     OPTIONAL;
 
-    /** Whether a client that shows nothing is refused under these rules. */
+    /** Whether these rules reject a client without credentials. */
     public boolean refusesStrangers(AccessRules rules) {
         return switch (this) {
             case AUTO -> rules.settings().areAclsOn();

@@ -22,8 +22,8 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
 
 /**
- * Answers who is not recognized with 401, in the form of the API that was asked. Wrong credentials
- * are counted, and logged now and then: a user may be guessing.
+ * Responds to unauthenticated requests with 401, in the error format of the requested API. Invalid
+ * credentials are counted and logged periodically, because someone may be guessing them.
  */
 final class SignInRefusals implements AuthenticationEntryPoint {
 
@@ -64,15 +64,14 @@ final class SignInRefusals implements AuthenticationEntryPoint {
 
     /**
      * A browser hides the status of a failed handshake from the page, but not a close code.
-     *
-     * @return false if the handshake is invalid, or there is no room for the socket
+     * @return false if the handshake is invalid or the WebSocket limit is reached
      */
     private boolean closeSocket(
             HttpServletRequest request,
             HttpServletResponse response,
             AuthenticationException refusal)
             throws IOException, ServletException {
-        // The same reason as when the token ends on an open socket.
+        // The same reason as when the token expires on an open socket.
         String reason =
                 refusal instanceof CredentialsExpiredException
                         ? String.valueOf(refusal.getMessage())
@@ -85,10 +84,12 @@ final class SignInRefusals implements AuthenticationEntryPoint {
         }
     }
 
-    /** Says how one can sign in; an answer that is no refusal may say so too (RFC 9110). */
+    /**
+     * Adds the authentication challenges, which a successful response may also carry (RFC 9110).
+     */
     void offer(HttpServletRequest request, HttpServletResponse response) {
         if (!isOfDashboard(request)) {
-            // For a request of a script, browsers would open a window of their own.
+            // Omitted for script requests, for which browsers would open their own sign-in dialog.
             response.addHeader(
                     HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"taffrail\", charset=\"UTF-8\"");
         }
@@ -105,7 +106,7 @@ final class SignInRefusals implements AuthenticationEntryPoint {
         };
     }
 
-    /** Scripts say so, or their browser does. */
+    /** Detects a script request by a header that the script or its browser sets. */
     private static boolean isOfDashboard(HttpServletRequest request) {
         String target = request.getHeader("Sec-Fetch-Dest");
         return request.getHeader("X-Requested-With") != null

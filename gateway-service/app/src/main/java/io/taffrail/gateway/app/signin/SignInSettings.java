@@ -5,13 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a gateway finds out who its HTTP clients are.
- *
- * @param sessionMax how long a user stays signed in at the dashboard
- * @param kafkas settings in Kafka's names, for tokens and certificates
- * @param isTransition whether those who show nothing may still do everything, while a running
- *     cluster is being secured
- * @param openId null without a provider at which people sign in
+ * How a gateway authenticates its HTTP clients.
+ * @param sessionMax how long a dashboard session lasts
+ * @param kafkas token and certificate settings, under Kafka's names
+ * @param isTransition whether clients without credentials still have all permissions, while a
+ * running cluster is being secured
+ * @param openId null if no OpenID Connect provider is configured
  */
 public record SignInSettings(
         SignInMode mode,
@@ -25,15 +24,14 @@ public record SignInSettings(
     }
 
     /**
-     * What an OpenID provider knows this cluster as.
-     *
-     * @param issuer the provider's address
-     * @param userClaim the claim in its tokens that is the user's name
+     * This cluster's client registration at an OpenID Connect provider.
+     * @param issuer the provider's URL
+     * @param userClaim the token claim that holds the user name
      */
     public record OpenIdClient(
             String issuer, String clientId, String clientSecret, String userClaim) {
 
-        /** Without the secret, which does not belong into logs. */
+        /** Omits the secret, which must not be logged. */
         @Override
         public String toString() {
             return clientId + " at " + issuer;

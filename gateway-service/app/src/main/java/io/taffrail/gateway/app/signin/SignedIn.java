@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AbstractAuthenticationToken;
 
-/** A user whom a provider has recognized, and by what. */
+/** An authenticated user and the credential that was used. */
 final class SignedIn extends AbstractAuthenticationToken {
     private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,7 @@ final class SignedIn extends AbstractAuthenticationToken {
         this(user, new Credential(user, origin, expiresMs), null, null);
     }
 
-    /** With a browser token. */
+    /** For a browser token. */
     SignedIn(String user, Credential credential, TokenScope scope) {
         this(user, credential, scope, null);
     }
@@ -48,9 +48,8 @@ final class SignedIn extends AbstractAuthenticationToken {
     }
 
     /**
-     * What the user may do.
-     *
-     * @param host from where the request came to this gateway
+     * Returns the user's permissions.
+     * @param host the address from which the request reached this gateway
      */
     CallerAccess access(CallerRights rights, String host) {
         Caller caller =
@@ -68,7 +67,7 @@ final class SignedIn extends AbstractAuthenticationToken {
         return credential;
     }
 
-    /** Not kept: the request has it, and no one else needs it. */
+    /** The secret is not retained, because nothing needs it after authentication. */
     @Override
     public Object getCredentials() {
         return "";

@@ -29,7 +29,9 @@ import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 
-/** Tokens for one use, which every gateway with the same key makes and reads (RFC 7519). */
+/**
+ * Signs and verifies JWTs (RFC 7519) for one purpose. Every gateway with the same key accepts them.
+ */
 final class SignedTokens {
 
     private static final JwsHeader HEADER = JwsHeader.with(MacAlgorithm.HS256).build();
@@ -64,7 +66,8 @@ final class SignedTokens {
             SecretKey key = ClusterSecret.key(present, use);
             NimbusJwtDecoder decoder =
                     NimbusJwtDecoder.withSecretKey(key).macAlgorithm(MacAlgorithm.HS256).build();
-            // An expired token is told apart from one that was not signed here.
+            // Expiry is checked later, to distinguish an expired token from one with an invalid
+            // signature.
             decoder.setJwtValidator(_ -> OAuth2TokenValidatorResult.success());
             known = new Coders(present, new NimbusJwtEncoder(new ImmutableSecret<>(key)), decoder);
             coders = known;
@@ -81,7 +84,7 @@ final class SignedTokens {
                 .getTokenValue();
     }
 
-    /** A token that ends when its origin is revoked. */
+    /** Signs a token that becomes invalid when its origin is revoked. */
     String sign(Origin origin, Consumer<JwtClaimsSet.Builder> claims) {
         return sign(builder -> {
             claims.accept(builder);
@@ -100,7 +103,7 @@ final class SignedTokens {
         });
     }
 
-    /** Of very many groups, only those that ACLs name. */
+    /** If the groups do not all fit, keeps only those that ACLs name. */
     private List<String> fitting(Set<String> groups) {
         boolean fitsAll = String.join("','", groups).length() <= GROUP_CHARACTERS_MAX;
         Set<Principal> named =
@@ -114,7 +117,7 @@ final class SignedTokens {
                 .toList();
     }
 
-    /** Null for a token that was not signed for this use. It may have expired. */
+    /** Returns null unless the token was signed for this purpose. Does not check expiry. */
     @Nullable Said read(String token) {
         try {
             Jwt read = coders(secret.forReading()).decoder().decode(token);
@@ -141,14 +144,14 @@ final class SignedTokens {
         return credential;
     }
 
-    /** What a token says that was signed here. */
+    /** The claims of a token whose signature is valid. */
     record Said(Jwt token, long endMs) {
 
         Origin origin() {
             String password = textOrNull(PASSWORD);
             String key = textOrNull(API_KEY);
             String issued = textOrNull(ISSUED);
-            // Tokens of older versions have none of these.
+            // Tokens issued by older versions have none of these claims.
             long issuedMs =
                     issued != null
                             ? Long.parseLong(issued)
@@ -170,7 +173,7 @@ final class SignedTokens {
             return text(JwtClaimNames.SUB);
         }
 
-        /** What every token of this use says. */
+        /** Returns a required claim. */
         String text(String name) {
             return Objects.requireNonNull(token.getClaimAsString(name), name);
         }

@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Makes tokens for pages in browsers, which read and write their own records with them. */
+/** Issues browser tokens, with which web pages read and write their own records. */
 @RestController
 @Tag(name = "tokens for pages")
 public final class TokensController {
@@ -43,12 +43,12 @@ public final class TokensController {
     }
 
     /**
-     * What the token is to be good for.
-     *
+     * The scope of the requested token.
      * @param operations READ, WRITE or both; READ by default
-     * @param key the key of the records, or {@code keyPrefix} for how it begins; any without both
-     * @param recordsPerS how many records may be written in a second
-     * @param expiresIn in how many seconds it ends, up to a day; 900 by default
+     * @param key the record key, or use {@code keyPrefix} for a key prefix; all keys if both are
+     * absent
+     * @param recordsPerS how many records may be written per second
+     * @param expiresIn the lifetime in seconds, up to a day; 900 by default
      */
     public record TokenRequest(
             @Nullable String topic,
@@ -59,13 +59,10 @@ public final class TokensController {
             @JsonProperty("expires_in") @Nullable Long expiresIn)
             implements StrictRequest {}
 
-    /** The token and its end. */
+    /** The token and its expiry time. */
     public record TokenResponse(String token, @JsonProperty("expires_at") String expiresAt) {}
 
-    /**
-     * Makes a token for a page. It allows no more than its maker may do, and what the maker may not
-     * do any more.
-     */
+    /** Issues a browser token. It never allows more than its creator's current permissions. */
     @PostMapping(path = "/tokens", produces = "application/json")
     ResponseEntity<TokenResponse> make(@RequestBody TokenRequest wanted) {
         CallerAccess maker = HttpCall.callerOfThread();

@@ -15,7 +15,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.function.Predicate;
 
-/** Holds clients to their share of the gateway's threads ({@code request_percentage}). */
+/** Enforces the {@code request_percentage} quota on the gateway's threads. */
 public final class WorkFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
@@ -23,7 +23,7 @@ public final class WorkFilter extends HttpFilter {
     private final transient Predicate<HttpServletRequest> isFree;
 
     /**
-     * @param isFree whether a request counts for no one, such as that of a probe
+     * @param isFree whether a request is exempt from the quota, such as a health probe
      */
     public WorkFilter(WorkTime time, Predicate<HttpServletRequest> isFree) {
         this.time = time;

@@ -1,6 +1,6 @@
 /**
- * Who sends a request. Spring Security does it, with the users of the cluster; nothing of it is
- * loaded while no one is asked. Each request is handled on its own thread.
+ * Authenticates HTTP requests against the cluster's users with Spring Security, which is not loaded
+ * while authentication is disabled. Each request is handled on its own thread.
  */
 @NullMarked
 package io.taffrail.gateway.app.signin;

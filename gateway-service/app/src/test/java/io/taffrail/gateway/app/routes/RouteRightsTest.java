@@ -27,14 +27,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each route for somebody without credentials, with wrong ones, without the right and with it. */
+/**
+ * Tests each route without credentials, with wrong credentials, without the permission and with it.
+ */
 class RouteRightsTest {
 
     private static final String CLUSTER = "memory-cluster-id";
     private static final String HIDDEN = "hidden";
     private static final String SHOWN = "shown";
 
-    /** What the routes whose bodies name a resource are asked with. */
+    /** The request bodies for routes whose body names a resource. */
     private static final Map<String, String> BODIES =
             Map.of(
                     "/tokens",
@@ -88,8 +90,8 @@ class RouteRightsTest {
     }
 
     /**
-     * Those that delete something come last. The session is for those who are not signed in, and
-     * the controller's own routes are where a controller is.
+     * Routes that delete something come last. The session routes are for unauthenticated users, and
+     * the controller's routes exist only where a controller runs.
      */
     static Stream<Route> rows() {
         return RouteTable.all().stream()
@@ -115,7 +117,7 @@ class RouteRightsTest {
                 .replaceAll("\\{\\w+}", "1");
     }
 
-    /** The status, and for short answers the text. */
+    /** The status, and the body of a short response. */
     private record Said(int status, String text) {}
 
     private static Said ask(Route route, String name, String... headers) throws Exception {
@@ -149,7 +151,7 @@ class RouteRightsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void everyRouteAsksForItsRight(Route route) throws Exception {
+    void everyRouteRequiresItsPermission(Route route) throws Exception {
 
         boolean isOpen = route.need() instanceof Need.Nothing;
         boolean isForSome =
@@ -164,14 +166,14 @@ class RouteRightsTest {
                 .as("without credentials: %s", stranger)
                 .isEqualTo(!isOpen);
         assertThat(guesser.status()).as("with wrong ones: %s", guesser).isEqualTo(401);
-        // Of several things in one body, each is refused by itself.
+        // Each item in a body with several is rejected separately.
         boolean isRefused = nobody.status() == 403 || nobody.text().contains("\"error_code\":403");
         assertThat(isRefused).as("not allowed: %s", nobody).isEqualTo(isForSome);
         assertThat(root.status()).as("allowed: %s", root).isNotIn(401, 403, 500);
     }
 
     @Test
-    void whatOneMayNotSeeIsInNoAnswer() throws Exception {
+    void unauthorizedResourcesAppearInNoResponse() throws Exception {
         var leaks = new ArrayList<String>();
         for (Route route : rows().toList()) {
             if (route.method().equals("GET")) {

@@ -19,7 +19,7 @@ import org.springframework.web.servlet.handler.AbstractUrlHandlerMapping;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
 
-/** Every route that the gateway answers has its row. */
+/** Every route that the gateway serves is in the route table. */
 class RouteTableTest {
 
     private record Mapped(String method, String pattern) {}

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tokens that somebody else has signed, as Kafka's settings for OAUTHBEARER want them. */
+/** Tokens from an external issuer, validated with Kafka's OAUTHBEARER settings. */
 class IssuedTokensTest {
 
     private static final String ISSUER = "https://login.example.com";
@@ -78,7 +78,7 @@ class IssuedTokensTest {
     }
 
     @Test
-    void aTokenThatIsNotAsAskedIsRefused() throws Exception {
+    void aTokenWithUnexpectedClaimsIsRejected() throws Exception {
         assertThat(answerTo(claims().issuer("https://other.example.com"), key)).isEqualTo(401);
         assertThat(answerTo(claims().audience("somebody"), key)).isEqualTo(401);
         assertThat(answerTo(claims().claim("login", null), key)).isEqualTo(401);
@@ -88,7 +88,7 @@ class IssuedTokensTest {
     }
 
     @Test
-    void aTokenOfAnotherKeyIsRefused() throws Exception {
+    void aTokenOfAnotherKeyIsRejected() throws Exception {
         ECKey other = new ECKeyGenerator(Curve.P_256).keyID("one").generate();
 
         assertThat(answerTo(claims(), other)).isEqualTo(401);

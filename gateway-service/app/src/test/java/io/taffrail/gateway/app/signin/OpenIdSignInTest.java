@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** People sign in at a provider of OpenID Connect, here one on this machine. */
+/** Users sign in through an OpenID Connect provider, which runs locally here. */
 @Tag("slow")
 class OpenIdSignInTest {
 
@@ -99,7 +99,7 @@ class OpenIdSignInTest {
                 });
     }
 
-    /** What the provider gives for a code. */
+    /** The provider's token response for an authorization code. */
     private static String token() {
         Instant now = Instant.now();
         var id =
@@ -132,7 +132,7 @@ class OpenIdSignInTest {
                 .orElseThrow();
     }
 
-    /** Where the gateway sends the browser, and what the browser keeps. */
+    /** The query of the gateway's redirect, and the cookie that the browser stores. */
     private record Left(Map<String, String> query, String cookie) {}
 
     private static Left leave() throws Exception {
@@ -147,7 +147,7 @@ class OpenIdSignInTest {
     }
 
     @Test
-    void whoComesBackIsSignedIn() throws Exception {
+    void aUserWhoReturnsFromTheProviderIsSignedIn() throws Exception {
         Left left = leave();
         assertThat(left.query()).containsKeys("code_challenge", "nonce");
 
@@ -201,7 +201,7 @@ class OpenIdSignInTest {
     }
 
     @Test
-    void whoComesWithoutHavingLeftIsSentToTheSignInPage() throws Exception {
+    void aCallbackWithoutAPriorRedirectGoesToTheSignInPage() throws Exception {
         HttpResponse<String> answer = secured.get("/ui/v1/session/code/provider?code=c&state=x");
 
         assertThat(answer.headers().firstValue("Location")).hasValue("../../../?sign-in=refused");

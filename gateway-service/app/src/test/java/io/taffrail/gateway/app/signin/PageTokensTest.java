@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A page in a browser reads and writes its own records with a token. */
+/** A web page reads and writes its own records with a browser token. */
 class PageTokensTest {
 
     private static final String RECORDS = "/topics/carts/records";
@@ -105,7 +105,7 @@ class PageTokensTest {
     }
 
     @Test
-    void itsTransactionsAndRepeatedRequestsKeepToItsKey() throws Exception {
+    void itsTransactionsAndRetriedRequestsAreLimitedToItsKey() throws Exception {
         String token = ofCustomer();
         String mine = "{\"records\":[{\"topic\":\"carts\",\"key\":\"c1\",\"value\":1}]}";
 
@@ -142,7 +142,7 @@ class PageTokensTest {
         assertThat(sendOnce("c3", "before").body()).isEqualTo(stored);
     }
 
-    /** With a new token each time, and always the same Idempotency-Key. */
+    /** Uses a new token each time, and always the same Idempotency-Key. */
     private static HttpResponse<String> sendOnce(String key, String value) throws Exception {
         String token =
                 token("{\"topic\":\"carts\",\"operations\":[\"WRITE\"],\"key\":\"" + key + "\"}");
@@ -157,7 +157,7 @@ class PageTokensTest {
     }
 
     @Test
-    void aTableHasOnlyItsKeyForIt() throws Exception {
+    void aTableShowsItOnlyItsKey() throws Exception {
         var cluster = secured.gateway().cluster();
         cluster.addTopic("baskets", 1);
         cluster.apply(
@@ -203,12 +203,12 @@ class PageTokensTest {
                 "/ui/v1/topics/carts",
                 "/metrics"
             })
-    void itIsGoodForNothingElse(String path) throws Exception {
+    void itGrantsNoOtherPermission(String path) throws Exception {
         assertThat(send(ofCustomer(), "GET", path, "").statusCode()).isEqualTo(403);
     }
 
     @Test
-    void itWritesNoFasterThanItMay() throws Exception {
+    void itsWriteRateIsLimited() throws Exception {
         String token =
                 token("{\"topic\":\"carts\",\"operations\":[\"WRITE\"],\"records_per_s\":1}");
         HttpResponse<String> answer = send(token, "POST", RECORDS, "first");
@@ -222,17 +222,17 @@ class PageTokensTest {
     }
 
     @Test
-    void nobodyGetsATokenForWhatHeMayNotDo() throws Exception {
+    void aTokenCannotExceedThePermissionsOfItsCreator() throws Exception {
         assertThat(ask("{\"topic\":\"other\"}").statusCode()).isEqualTo(403);
     }
 
     @Test
-    void aMemberThatWasMisspeltIsRefused() throws Exception {
+    void aMisspeltFieldIsRejected() throws Exception {
         assertThat(ask("{\"topic\":\"carts\",\"keyprefix\":\"c\"}").statusCode()).isEqualTo(422);
     }
 
     @Test
-    void aSocketTakesItAsASubprotocol() throws Exception {
+    void aSocketAcceptsItAsASubprotocol() throws Exception {
         String encoded =
                 Base64.getUrlEncoder()
                         .withoutPadding()
@@ -248,7 +248,7 @@ class PageTokensTest {
     }
 
     @Test
-    void aSocketTakesItInItsFirstFrame() throws Exception {
+    void aSocketAcceptsItInItsFirstFrame() throws Exception {
         try (SocketProbe probe = SocketProbe.open(secured.gateway(), "/ws")) {
             String subscribe =
                     "{\"type\":\"subscribe\",\"id\":\"a\",\"topics\":[\"carts\"],\"from\":\"earliest\"}";

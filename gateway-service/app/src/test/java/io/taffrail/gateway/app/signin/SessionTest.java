@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How people stay signed in at the dashboard. */
+/** Dashboard sessions. */
 class SessionTest {
 
     private static final String SESSION = "/ui/v1/session";
@@ -45,14 +45,14 @@ class SessionTest {
                 FORM);
     }
 
-    /** As a browser sends it back. */
+    /** The cookie as a browser sends it back. */
     private static String cookie(HttpResponse<String> answer) {
         String set = answer.headers().firstValue("Set-Cookie").orElseThrow();
         return set.substring(0, set.indexOf(';'));
     }
 
     @Test
-    void theCookieIsForTheServerAloneAndForItsOwnPages() throws Exception {
+    void theCookieIsHttpOnlyAndSameSite() throws Exception {
         HttpResponse<String> answer = signIn("root", "toor");
 
         assertThat(answer.statusCode()).isEqualTo(204);
@@ -71,7 +71,7 @@ class SessionTest {
     }
 
     @Test
-    void aSessionHoldsAtEveryGatewayThatKnowsTheSecret() throws Exception {
+    void aSessionIsValidAtEveryGatewayThatKnowsTheSecret() throws Exception {
         String cookie = cookie(signIn("root", "toor"));
 
         for (SecuredGateway gateway : new SecuredGateway[] {one, two}) {
@@ -105,7 +105,7 @@ class SessionTest {
     }
 
     @Test
-    void signingOutTakesTheCookieAway() throws Exception {
+    void signingOutClearsTheCookie() throws Exception {
         String cookie = cookie(signIn("root", "toor"));
 
         HttpResponse<String> answer = one.send("DELETE", SESSION, "", "Cookie", cookie);
@@ -117,7 +117,7 @@ class SessionTest {
     }
 
     @Test
-    void aCookieThatWasChangedIsNone() throws Exception {
+    void aModifiedCookieIsInvalid() throws Exception {
         String cookie = cookie(signIn("root", "toor"));
         String changed = cookie.substring(0, cookie.length() - 4) + "AAAA";
 
@@ -125,7 +125,7 @@ class SessionTest {
     }
 
     @Test
-    void theSessionDoesNotCountForOtherPages() throws Exception {
+    void theSessionIsNotValidForOtherOrigins() throws Exception {
         try (SecuredGateway shared =
                 SecuredGateway.start(
                         Map.of("taffrail.gateway.allowed-origins", "https://app.example.com"))) {

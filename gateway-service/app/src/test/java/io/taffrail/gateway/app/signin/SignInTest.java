@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Who a client of HTTP is: passwords and API keys. */
+/** HTTP authentication with passwords and API keys. */
 class SignInTest {
 
     private static final String RECORDS = "/topics/orders/records?from=earliest";
@@ -42,7 +42,7 @@ class SignInTest {
     }
 
     @Test
-    void whoShowsNothingIsToldHowToSignIn() throws Exception {
+    void aClientWithoutCredentialsIsToldHowToAuthenticate() throws Exception {
         HttpResponse<String> answer = secured.get(RECORDS);
 
         assertThat(answer.statusCode()).isEqualTo(401);
@@ -55,7 +55,7 @@ class SignInTest {
     }
 
     @Test
-    void aProxysRoutesRefuseInItsForm() throws Exception {
+    void restProxyRoutesRejectInTheProxysErrorFormat() throws Exception {
         HttpResponse<String> answer = secured.get("/v3/clusters");
 
         assertThat(answer.statusCode()).isEqualTo(401);
@@ -63,7 +63,7 @@ class SignInTest {
     }
 
     @Test
-    void whoAsksIsToldWhatHeMayDoWithTopicsAndTheCluster() throws Exception {
+    void aUserCanQueryItsPermissionsOnTopicsAndTheCluster() throws Exception {
         secured.addUser("dan");
         secured.allow("dan", Operation.READ, ResourceKind.TOPIC, "orders");
         String clusters = "/v3/clusters";
@@ -85,7 +85,7 @@ class SignInTest {
     }
 
     @Test
-    void aPasswordIsGoodUntilThereIsAnother() throws Exception {
+    void aPasswordIsValidUntilItIsChanged() throws Exception {
         secured.addUser("carol");
         secured.allow("carol", Operation.READ, ResourceKind.TOPIC, "orders");
         assertThat(secured.getAs("carol", RECORDS).statusCode()).isEqualTo(200);
@@ -100,7 +100,7 @@ class SignInTest {
     }
 
     @Test
-    void aWrongPasswordIsRefusedAndCounted() throws Exception {
+    void aWrongPasswordIsRejectedAndCounted() throws Exception {
         double before = refused();
 
         HttpResponse<String> answer =
@@ -116,7 +116,7 @@ class SignInTest {
     }
 
     @Test
-    void anApiKeyWorksInBothHeadersUntilItIsWithdrawn() throws Exception {
+    void anApiKeyWorksInBothHeadersUntilItIsRevoked() throws Exception {
         KeyText key = KeyText.make(new Random(7));
         secured.gateway()
                 .cluster()
@@ -134,7 +134,7 @@ class SignInTest {
     }
 
     @Test
-    void aKeyThatHasEndedIsRefused() throws Exception {
+    void anExpiredKeyIsRejected() throws Exception {
         KeyText key = KeyText.make(new Random(8));
         secured.gateway().cluster().apply(new ApiKeyChanged(key.id(), key.kept("alice", 0, 1)));
 
@@ -143,19 +143,19 @@ class SignInTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/healthz", "/readyz", "/actuator/health", "/ui/", "/ui/v1/session"})
-    void someAnswersAreForEverybody(String path) throws Exception {
+    void someRoutesNeedNoAuthentication(String path) throws Exception {
         assertThat(secured.get(path).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void metricsAreForThoseWhoMaySeeTheCluster() throws Exception {
+    void metricsRequirePermissionToDescribeTheCluster() throws Exception {
         assertThat(secured.get("/metrics").statusCode()).isEqualTo(401);
         assertThat(secured.getAs("alice", "/metrics").statusCode()).isEqualTo(403);
         assertThat(secured.getAs(SecuredGateway.ROOT, "/metrics").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void aBodyOfAFormIsStillARecord() throws Exception {
+    void aFormBodyIsStillARecord() throws Exception {
         secured.allow("alice", Operation.WRITE, ResourceKind.TOPIC, "orders");
 
         HttpResponse<String> answer =
@@ -173,7 +173,7 @@ class SignInTest {
     }
 
     @Test
-    void othersMayGoOnWhileARunningClusterIsSecured() throws Exception {
+    void transitionModeAcceptsClientsWithoutCredentials() throws Exception {
         try (SecuredGateway changing =
                 SecuredGateway.start(Map.of("taffrail.security.transition", "true"))) {
             changing.gateway().cluster().addTopic("orders", 1);
@@ -190,7 +190,7 @@ class SignInTest {
     }
 
     @Test
-    void clientsThatShowNothingCanBeTheUserAnonymous() throws Exception {
+    void clientsWithoutCredentialsCanBeTheAnonymousUser() throws Exception {
         try (SecuredGateway optional =
                 SecuredGateway.start(Map.of("taffrail.gateway.sign-in.mode", "optional"))) {
             optional.gateway().cluster().addTopic("orders", 1);
@@ -205,7 +205,7 @@ class SignInTest {
     }
 
     @Test
-    void nobodyIsAskedWithoutAnAuthorizer() throws Exception {
+    void withoutAnAuthorizerNoAuthenticationIsRequired() throws Exception {
         try (MemoryGateway open = MemoryGateway.start(Map.of());
                 HttpClient client = HttpClient.newHttpClient()) {
             open.cluster().addTopic("orders", 1);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a page needs because it cannot set headers or see the status of a handshake. */
+/** Support for web pages, which cannot set headers or see the status of a handshake. */
 class TokensInBrowsersTest {
     private static final String PAGE = "https://shop.example";
     private static final String PROTOCOL = "json.v1.taffrail.io";
@@ -77,7 +77,7 @@ class TokensInBrowsersTest {
     }
 
     @Test
-    void anEventStreamTakesATokenInItsQueryAndNeverRepeatsIt() throws Exception {
+    void anEventStreamAcceptsATokenInItsQueryAndNeverEchoesIt() throws Exception {
         String token = token(600);
 
         assertThat(secured.get(EVENTS.formatted(token)).body())
@@ -100,7 +100,7 @@ class TokensInBrowsersTest {
     }
 
     @Test
-    void aQueryTakesNeitherAnApiKeyNorATokenForAWrite() throws Exception {
+    void aQueryAcceptsNeitherAnApiKeyNorATokenForAWrite() throws Exception {
         String key = issue("/v3/clusters/local/api-keys", "{}", "key");
 
         for (var response :

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The dashboard's views are shared by those who watch them, and show each only what he may see. */
+/** Subscribers share the dashboard's views, but each sees only what it is authorized for. */
 class LiveRightsTest {
 
     private static final String TOPICS = "\"topics\",\"params\":{\"limit\":10}";
@@ -53,14 +53,14 @@ class LiveRightsTest {
                 "\"topic\",\"params\":{\"name\":\"there-is-none\"}",
                 "\"group\",\"params\":{\"name\":\"hidden\"}"
             })
-    void whatOneMayNotSeeIsRefusedWhetherItExistsOrNot(String channel) throws Exception {
+    void anUnauthorizedResourceIsRejectedWhetherItExistsOrNot(String channel) throws Exception {
         try (SocketProbe nobody = watch("nobody", channel)) {
             assertThat(nobody.hear("error")).contains("\"status\":403");
         }
     }
 
     @Test
-    void aListHasWhatItsWatcherMaySee() throws Exception {
+    void aListHasOnlyWhatItsSubscriberMaySee() throws Exception {
         try (SocketProbe root = watch(SecuredGateway.ROOT, TOPICS);
                 SocketProbe alice = watch("alice", TOPICS)) {
             assertThat(root.hear("snapshot")).contains("hidden", "shown");
@@ -69,7 +69,7 @@ class LiveRightsTest {
     }
 
     @Test
-    void aRightThatIsGivenOrWithdrawnShowsAtOnce() throws Exception {
+    void aGrantedOrRevokedPermissionAppliesImmediately() throws Exception {
         secured.addUser("bob");
         try (SocketProbe bob = watch("bob", TOPICS)) {
             assertThat(bob.hear("snapshot")).doesNotContain("shown");

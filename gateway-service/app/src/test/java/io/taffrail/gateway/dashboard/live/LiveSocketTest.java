@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The dashboard's socket: a snapshot, and then what changes. */
+/** The dashboard's socket, which sends a snapshot followed by changes. */
 class LiveSocketTest {
 
     private static final String PATH = "/ui/v1/live";

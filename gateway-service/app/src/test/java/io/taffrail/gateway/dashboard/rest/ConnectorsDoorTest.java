@@ -24,7 +24,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The dashboard's connectors, with a server that answers as a worker of Kafka Connect does. */
+/** The dashboard's connectors, with a mock Kafka Connect worker. */
 class ConnectorsDoorTest {
 
     private static final String CONNECTORS =
@@ -51,7 +51,7 @@ class ConnectorsDoorTest {
                 "/",
                 exchange -> {
                     if (exchange.getRequestURI().getPath().startsWith(SILENT)) {
-                        // Without an answer.
+                        // Close without a response.
                         exchange.close();
                         return;
                     }
@@ -110,7 +110,7 @@ class ConnectorsDoorTest {
     }
 
     @Test
-    void aChangeGoesToTheClusterOfThatNumberAndToNoOtherAddress() throws Exception {
+    void aChangeGoesOnlyToTheConfiguredClusterWithThatIndex() throws Exception {
         String path = "/ui/v1/connectors/0?connector=or%2Fders&change=RESTART_FAILED";
 
         assertThat(send("POST", path).statusCode()).isEqualTo(204);
@@ -128,7 +128,7 @@ class ConnectorsDoorTest {
 
     /** The Compose file passes the variable on, whether it is set or not. */
     @Test
-    void anEmptyValueIsNoAddress() {
+    void anEmptyValueIsNotAnAddress() {
         var source = new MapConfigurationPropertySource(Map.of("taffrail.gateway.connect-url", ""));
 
         assertThat(

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the dashboard gets over HTTP, from a cluster in memory. */
+/** The dashboard's HTTP API, over a cluster in memory. */
 class DashboardDoorTest {
 
     private static MemoryGateway gateway;

@@ -75,7 +75,7 @@ class DrillDoorTest {
     }
 
     @Test
-    void aRefusedTestHasItsReason() throws Exception {
+    void aRejectedTestHasItsReason() throws Exception {
         HttpResponse<String> response = drill();
 
         JsonNode problem = JsonMapper.shared().readTree(response.body());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the dashboard learns of a topic by reading some of it, from a cluster in memory. */
+/** The dashboard's topic samples, over a cluster in memory. */
 class SampleDoorTest {
 
     private static MemoryGateway gateway;
@@ -105,7 +105,7 @@ class SampleDoorTest {
     }
 
     @Test
-    void anInvalidIntervalIsRefused() throws Exception {
+    void anInvalidIntervalIsRejected() throws Exception {
         gateway.cluster().addTopic("stretched", 1);
         for (var wrong :
                 Map.of(
@@ -120,7 +120,7 @@ class SampleDoorTest {
     }
 
     @Test
-    void aSchemaIsSuggestedByTheNewestRecords() throws Exception {
+    void aSchemaIsSuggestedFromTheNewestRecords() throws Exception {
         gateway.cluster().addTopic("typed", 2);
         String path = "/ui/v1/topics/typed/schema-suggestion";
         assertThat(send(path).body())

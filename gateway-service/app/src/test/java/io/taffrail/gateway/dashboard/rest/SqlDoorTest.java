@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Statements in SQL over the topics of a cluster in memory. */
+/** SQL statements over the topics of a cluster in memory. */
 @Tag("slow")
 class SqlDoorTest {
 
@@ -85,7 +85,7 @@ class SqlDoorTest {
     }
 
     @Test
-    void recordsWithASchemaAreReadByIt() throws Exception {
+    void recordsWithASchemaAreDecodedWithIt() throws Exception {
         gateway.addSchema(
                 "priced-value",
                 "{\"type\":\"record\",\"name\":\"Price\",\"fields\":[{\"name\":\"cents\",\"type\":\"long\"}]}");
@@ -134,7 +134,7 @@ class SqlDoorTest {
     }
 
     @Test
-    void whatIsLeftOutIsSaid() throws Exception {
+    void omittedDataIsReported() throws Exception {
         gateway.cluster().addTopic("readings", 1);
         for (int i = 0; i < 10; i++) {
             post("readings", "{\"id\":" + i + "}");
@@ -156,7 +156,7 @@ class SqlDoorTest {
     }
 
     @Test
-    void aWrongStatementIsRefusedWithTheReason() throws Exception {
+    void anInvalidStatementIsRejectedWithTheReason() throws Exception {
         gateway.cluster().addTopic("letters", 1);
         assertRefused(400, "{\"sql\":\"SELECT * FROM leters\"}", "did you mean letters");
         assertRefused(400, "{\"sql\":\"SELEC 1\"}", "syntax error");
@@ -175,7 +175,7 @@ class SqlDoorTest {
     }
 
     @Test
-    void aThirdStatementIsRefusedWhileTwoRun() throws Exception {
+    void aThirdStatementIsRejectedWhileTwoRun() throws Exception {
         gateway.cluster().addTopic("held", 1);
         post("held", "{\"id\":1}");
         Statements statements = gateway.beans(Statements.class).iterator().next();
@@ -201,7 +201,7 @@ class SqlDoorTest {
     }
 
     @Test
-    void aStatementWhoseEngineEndsIsRefusedAndTheNextOneIsAnswered() throws Exception {
+    void aStatementFailsIfItsEngineExitsAndTheNextOneSucceeds() throws Exception {
         CompletableFuture<HttpResponse<String>> endless =
                 client.sendAsync(request("{\"sql\":\"" + ENDLESS + "\"}"), BodyHandlers.ofString());
         await().until(() -> {
@@ -216,7 +216,7 @@ class SqlDoorTest {
     }
 
     @Test
-    void aStatementThatOnlyComputesEndsWhenItsClientIsGone() {
+    void aStatementThatOnlyComputesIsCancelledWhenItsClientDisconnects() {
         Statements statements = gateway.beans(Statements.class).iterator().next();
         if (!(statements.begin(CallerAccess.unlimited(), ENDLESS, 0)
                 instanceof Answer.Given<RunningStatement>(RunningStatement running))) {

@@ -138,7 +138,7 @@ class TraceDoorTest {
     }
 
     @Test
-    void anInvalidRecordIsRefusedAtOnce() throws Exception {
+    void anInvalidRecordIsRejectedImmediately() throws Exception {
         gateway.cluster().addTopic("narrow", 2);
         HttpResponse<String> refused = follow("narrow", "Kafka-Partition", "2");
         assertThat(refused.statusCode()).isEqualTo(404);

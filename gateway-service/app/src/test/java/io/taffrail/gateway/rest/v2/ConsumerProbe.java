@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** A client of version 2: makes consumers and asks them, by path. */
+/** A client of the v2 API that creates consumer instances and calls them by path. */
 final class ConsumerProbe {
 
     static final String V2 = "application/vnd.kafka.v2+json";
@@ -55,14 +55,14 @@ final class ConsumerProbe {
         return ask("GET", path, "");
     }
 
-    /** Makes an instance and gives its path. */
+    /** Creates an instance and returns its path. */
     String consumer(String group, String settings) throws IOException, InterruptedException {
         var answer = post("/consumers/" + group, settings);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return URI.create(JsonPath.read(answer.body(), "$.base_uri")).getPath();
     }
 
-    /** Makes one that reads a topic from its start as a member of the group. */
+    /** Creates an instance that reads a topic from its start as a member of the group. */
     String subscribed(String group, String topic, String settings)
             throws IOException, InterruptedException {
         String path =

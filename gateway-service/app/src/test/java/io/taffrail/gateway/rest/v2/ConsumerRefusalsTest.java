@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What version 2's consumers are refused, with which numbers, and what they are not. */
+/**
+ * The requests that the v2 consumer API rejects, with their error codes, and the input that it
+ * tolerates.
+ */
 class ConsumerRefusalsTest {
 
     private static MemoryGateway gateway;
@@ -37,7 +40,7 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void settingsThatMakeNoSenseAreRefusedByNumber() throws Exception {
+    void invalidSettingsAreRejectedWithTheirErrorCode() throws Exception {
         String path = "/consumers/settings";
         assertRefused(http.post(path, "{\"format\":\"xml\"}"), 422, 42204);
         assertRefused(http.post(path, "{\"auto.offset.reset\":\"middle\"}"), 422, 42204);
@@ -48,7 +51,7 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void nullsNumbersBooleansAndUnknownMembersAreTaken() throws Exception {
+    void nullsNumbersBooleansAndUnknownFieldsAreAccepted() throws Exception {
         String body =
                 "{\"name\":null,\"format\":null,\"auto.offset.reset\":null,"
                         + "\"enable.auto.commit\":true,\"fetch.min.bytes\":\"1\","
@@ -62,13 +65,13 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void aNameIsTakenOnlyOnce() throws Exception {
+    void aDuplicateNameIsRejected() throws Exception {
         http.consumer("names", "{\"name\":\"mine\"}");
         assertRefused(http.post("/consumers/names", "{\"name\":\"mine\"}"), 409, 40902);
     }
 
     @Test
-    void whatThereIsNotIs404() throws Exception {
+    void unknownResourcesAre404() throws Exception {
         assertRefused(http.get("/consumers/none/instances/x/records"), 404, 40403);
         assertRefused(http.ask("DELETE", "/consumers/none/instances/x", ""), 404, 40403);
         String path = http.consumer("missing", "{}");
@@ -116,7 +119,7 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void positionsOfWhatIsNotAssignedAreRefused() throws Exception {
+    void positionsOfUnassignedPartitionsAreRejected() throws Exception {
         gateway.cluster().addTopic("other", 1);
         String path = http.subscribed("seeking", "known", "\"consumer.request.timeout.ms\":100");
         assertRefused(
@@ -128,7 +131,7 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void anotherFormatThanTheConsumersIsNotAcceptable() throws Exception {
+    void aFormatOtherThanTheConsumersIsNotAcceptable() throws Exception {
         String path = http.subscribed("accepting", "known", "\"name\":null");
         String binary = "application/vnd.kafka.binary.v2+json";
         assertRefused(http.ask("GET", path + "/records", "", "Accept", binary), 406, 40601);
@@ -140,7 +143,7 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void noOffsetToBeginAtAndNoResetIsSaidAndCuredByAPosition() throws Exception {
+    void aMissingOffsetWithoutAResetPolicyIsReportedUntilASeek() throws Exception {
         gateway.cluster().addTopic("unreset", 1);
         http.produce("unreset", "1");
         String path =
@@ -154,7 +157,7 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void anInstanceThatNobodyAsksGoesAndLeavesItsGroup() throws Exception {
+    void anIdleInstanceExpiresAndLeavesItsGroup() throws Exception {
         String path = http.subscribed("idle", "known", "\"name\":\"idle\"");
         await().until(() -> gateway.groups().memberCount("idle") == 1);
         await().atMost(Duration.ofSeconds(15))
@@ -163,7 +166,7 @@ class ConsumerRefusalsTest {
     }
 
     @Test
-    void thereIsABoundOnInstances() throws Exception {
+    void theNumberOfInstancesIsLimited() throws Exception {
         try (MemoryGateway small =
                 MemoryGateway.start(Map.of("taffrail.gateway.consumers-max", "2"))) {
             var probe = new ConsumerProbe(small);

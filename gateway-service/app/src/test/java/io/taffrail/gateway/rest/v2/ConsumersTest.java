@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Transcripts of version 2's consumers that read and commit. */
+/** Transcripts of v2 consumers that read and commit. */
 class ConsumersTest {
 
     private static MemoryGateway gateway;
@@ -44,7 +44,7 @@ class ConsumersTest {
     }
 
     @Test
-    void theFirstPollBringsWhatIsThere() throws Exception {
+    void theFirstPollReturnsTheExistingRecords() throws Exception {
         gateway.cluster().addTopic("first", 3);
         http.produce("first", "1", "{\"a\":2}", "\"three\"");
         String path = http.subscribed("first-group", "first", "\"name\":\"c1\"");
@@ -87,7 +87,7 @@ class ConsumersTest {
     }
 
     @Test
-    void aCommitDoesNotIncludeWhatAWaitingPollHasGathered() throws Exception {
+    void aCommitExcludesTheRecordsOfAPendingPoll() throws Exception {
         gateway.cluster().addTopic("gathered", 1);
         http.produce("gathered", "1", "2");
         String path =
@@ -104,7 +104,7 @@ class ConsumersTest {
     }
 
     @Test
-    void aLostAnswerIsGivenAgainByItsNumber() throws Exception {
+    void aLostResponseIsResentByItsBatchNumber() throws Exception {
         gateway.cluster().addTopic("lost", 1);
         http.produce("lost", "1", "2");
         String path = http.subscribed("lost-group", "lost", "\"name\":\"c\"");
@@ -125,7 +125,7 @@ class ConsumersTest {
     }
 
     @Test
-    void aBatchThatSucceedsNoneIsTheFirstWhoeverAsksForIt() throws Exception {
+    void aRetryBeforeAnyBatchReturnsTheFirstBatch() throws Exception {
         gateway.cluster().addTopic("numbered", 1);
         String path = http.subscribed("numbered-group", "numbered", "\"name\":\"c\"");
         assertThat(values(http.get(path + "/records?timeout=0&retry=1"))).isEmpty();
@@ -150,7 +150,7 @@ class ConsumersTest {
     }
 
     @Test
-    void whoCommitsItselfCommitsTheOffsetAfterTheOneItNames() throws Exception {
+    void anExplicitCommitStoresTheGivenOffsetPlusOne() throws Exception {
         gateway.cluster().addTopic("committing", 1);
         http.produce("committing", "1", "2", "3");
         String path =
@@ -182,7 +182,7 @@ class ConsumersTest {
     }
 
     @Test
-    void whoHasStrimzisSettingsCommitsTheOffsetToGoOnWith() throws Exception {
+    void withStrimzisSettingsACommitNamesTheNextOffset() throws Exception {
         gateway.cluster().addTopic("bridged", 1);
         http.produce("bridged", "1", "2", "3");
         String path =
@@ -203,7 +203,7 @@ class ConsumersTest {
     }
 
     @Test
-    void maxBytesBoundsAnAnswerAndNeverToNothing() throws Exception {
+    void maxBytesLimitsAResponseButAllowsOneRecord() throws Exception {
         gateway.cluster().addTopic("bounded", 1);
         http.produce("bounded", "1", "2", "3");
         String path = http.subscribed("bounded-group", "bounded", "\"name\":\"c\"");
@@ -216,7 +216,7 @@ class ConsumersTest {
     }
 
     @Test
-    void aRecordThatIsNoJsonDoesNotHoldUpTheOthers() throws Exception {
+    void aRecordThatIsNotJsonDoesNotBlockTheOthers() throws Exception {
         gateway.cluster().addTopic("mixed", 1);
         http.produce("mixed", "{\"a\":1}", "no json", "2");
         String path = http.subscribed("mixed-group", "mixed", "\"name\":\"c\"");
@@ -252,7 +252,7 @@ class ConsumersTest {
     }
 
     @Test
-    void aPatternTakesTopicsThatComeLater() throws Exception {
+    void aPatternMatchesTopicsThatAreCreatedLater() throws Exception {
         gateway.cluster().addTopic("pattern-a", 1);
         String path = http.consumer("pattern-group", "{\"auto.offset.reset\":\"earliest\"}");
         http.post(path + "/subscription", "{\"topics\":null,\"topic_pattern\":\"pattern-.*\"}");
@@ -266,7 +266,7 @@ class ConsumersTest {
     }
 
     @Test
-    void positionsCanBeChosenByOffsetAndTimeAndBound() throws Exception {
+    void positionsCanBeSetByOffsetTimeBeginningOrEnd() throws Exception {
         gateway.cluster().addTopic("sought", 1);
         http.produce("sought", "1", "2", "3");
         String path = http.consumer("sought-group", "{\"format\":\"json\"}");
@@ -289,7 +289,7 @@ class ConsumersTest {
     }
 
     @Test
-    void recordsThatAreGoneAreSkippedAsTheConsumerWishes() throws Exception {
+    void deletedRecordsAreSkippedAccordingToTheResetPolicy() throws Exception {
         gateway.cluster().addTopic("truncated", 1);
         http.produce("truncated", "1", "2", "3");
         String path = http.subscribed("truncated-group", "truncated", "\"name\":\"c\"");
@@ -301,7 +301,7 @@ class ConsumersTest {
     }
 
     @Test
-    void twoInstancesShareATopicAndNoneReadsWhatTheOtherHas() throws Exception {
+    void twoInstancesShareATopicWithoutOverlap() throws Exception {
         gateway.cluster().addTopic("shared", 2);
         String one = http.subscribed("shared-group", "shared", "\"name\":\"one\"");
         await().until(() -> http.get(one + "/assignments").body().contains("\"partition\":1"));
@@ -313,7 +313,7 @@ class ConsumersTest {
     }
 
     @Test
-    void aPartitionThatIsBeingWorkedOnGoesWithTheNextPollAndIsCommittedFirst() throws Exception {
+    void aPartitionInUseIsCommittedAndRevokedAtTheNextPoll() throws Exception {
         gateway.cluster().addTopic("moving", 2);
         for (String partition : new String[] {"0", "1"}) {
             http.post("/topics/moving/records?partition=" + partition, "1");
@@ -324,7 +324,8 @@ class ConsumersTest {
 
         String two = http.subscribed("moving-group", "moving", "\"name\":\"two\"");
 
-        // The client of one is still at work on both records, so neither may go to two.
+        // The client of instance one is still processing both records, so neither may go to
+        // instance two.
         await().during(Duration.ofMillis(700))
                 .until(() -> !http.get(two + "/assignments").body().contains("partition\":"));
         assertThat(gateway.groups().committed("moving-group").values()).containsOnly(0L);

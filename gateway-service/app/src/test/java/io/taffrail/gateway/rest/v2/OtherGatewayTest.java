@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two gateways behind a balancer that knows nothing of consumers. */
+/** Two gateways behind a load balancer without session affinity. */
 @Tag("slow")
 class OtherGatewayTest {
 
@@ -86,7 +86,7 @@ class OtherGatewayTest {
     }
 
     @Test
-    void whatTheOtherRefusesIsToldAsItIs() throws Exception {
+    void anErrorOfTheOtherGatewayIsForwardedUnchanged() throws Exception {
         String path = atOne.consumer("refused", "{\"name\":\"c\"}");
         var answer = atTwo.get(path + "/records");
         assertThat(answer.statusCode()).isEqualTo(409);
@@ -94,7 +94,7 @@ class OtherGatewayTest {
     }
 
     @Test
-    void aNameIsTakenOnAllGateways() throws Exception {
+    void aNameIsUniqueAcrossGateways() throws Exception {
         atOne.consumer("everywhere", "{\"name\":\"mine\"}");
         var answer = atTwo.post("/consumers/everywhere", "{\"name\":\"mine\"}");
         assertThat(answer.statusCode()).isEqualTo(409);
@@ -102,7 +102,7 @@ class OtherGatewayTest {
     }
 
     @Test
-    void aGatewayThatIsAwayIsARetryAndNoFailure() throws Exception {
+    void anUnreachableGatewayIsARetriableError() throws Exception {
         try (MemoryGateway third =
                 MemoryGateway.start(Map.of("taffrail.gateway.node-id", "1002"))) {
             int closedPort;
@@ -118,7 +118,7 @@ class OtherGatewayTest {
     }
 
     @Test
-    void theAddressOfAnInstanceIsTheBalancers() throws Exception {
+    void anInstancesUrlUsesTheLoadBalancersAddress() throws Exception {
         var answer =
                 atOne.ask(
                         "POST",

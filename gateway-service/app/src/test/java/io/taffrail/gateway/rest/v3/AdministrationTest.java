@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What Confluent's REST API, version 3, is asked, and what a gateway answers. */
+/** Requests of Confluent's REST API v3, and the gateway's responses. */
 class AdministrationTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";
@@ -37,7 +37,7 @@ class AdministrationTest {
     }
 
     @Test
-    void theClusterNamesItselfAndItsParts() throws Exception {
+    void theClusterResourceHasItsIdAndLinks() throws Exception {
         String list = get("/v3/clusters").body();
         assertThat(list)
                 .contains("\"kind\":\"KafkaClusterList\"")
@@ -50,7 +50,7 @@ class AdministrationTest {
     }
 
     @Test
-    void linksBeginWithTheProxysNameWhereThereIsOne() throws Exception {
+    void linksUseTheProxysAddress() throws Exception {
         var request =
                 HttpRequest.newBuilder(gateway.uri(CLUSTER))
                         .header("X-Forwarded-Proto", "https")
@@ -97,7 +97,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aTopicIsCreatedLookedAtGrownAndDeleted() throws Exception {
+    void aTopicIsCreatedDescribedGrownAndDeleted() throws Exception {
         HttpResponse<String> created =
                 post(
                         CLUSTER + "/topics",
@@ -165,7 +165,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aTopicThatExistsIsRefusedAsConfluentDoes() throws Exception {
+    void aDuplicateTopicIsRejectedAsInConfluentsApi() throws Exception {
         gateway.cluster().addTopic("twice", 1);
         HttpResponse<String> answer = post(CLUSTER + "/topics", "{\"topic_name\":\"twice\"}");
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -181,7 +181,7 @@ class AdministrationTest {
     }
 
     @Test
-    void settingsTellWhereTheirValueComesFrom() throws Exception {
+    void settingsReportTheSourceOfTheirValue() throws Exception {
         gateway.cluster().addTopic("settings", 1);
         String path = CLUSTER + "/topics/settings/configs";
         assertThat(get(path + "/retention.ms").body())
@@ -221,7 +221,7 @@ class AdministrationTest {
     }
 
     @Test
-    void partitionsLeadToTheirReplicas() throws Exception {
+    void partitionsLinkToTheirReplicas() throws Exception {
         gateway.cluster().addTopic("parts", 2);
         String path = CLUSTER + "/topics/parts/partitions";
         assertThat(get(path).body())
@@ -236,7 +236,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aPartitionOfACompactedTopicTellsHowFarItIsCompacted() throws Exception {
+    void aCompactedPartitionReportsItsCompactionProgress() throws Exception {
         gateway.cluster().addTopic("prices", 1);
         String partition = CLUSTER + "/topics/prices/partitions/0";
         assertThat(get(partition).body()).doesNotContain("compaction");
@@ -256,7 +256,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aPartitionTellsWhereItBeginsAndEnds() throws Exception {
+    void aPartitionReportsItsStartAndEndOffsets() throws Exception {
         gateway.cluster().addTopic("ends", 1);
         String path = CLUSTER + "/topics/ends/partitions/0/offset";
         assertThat(get(path).body()).contains("\"earliest_offset\":0,\"latest_offset\":0");
@@ -267,7 +267,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aBrokerNamesItsReplicas() throws Exception {
+    void aBrokerListsItsReplicas() throws Exception {
         gateway.cluster().addTopic("replicated", 2);
         assertThat(get(CLUSTER + "/brokers/1/partition-replicas").body())
                 .contains("\"kind\":\"KafkaReplicaList\"")
@@ -276,7 +276,7 @@ class AdministrationTest {
     }
 
     @Test
-    void allBrokersAreGivenASettingAndLoseIt() throws Exception {
+    void aClusterWideSettingIsSetAndReset() throws Exception {
         String path = CLUSTER + "/broker-configs";
         String change = "{\"data\":[{\"name\":\"log.retention.ms\",\"value\":\"5\"}]}";
         assertThat(post(path + ":alter", change).statusCode()).isEqualTo(204);
@@ -313,7 +313,7 @@ class AdministrationTest {
     }
 
     @Test
-    void aChangeThatIsOnlyValidatedIsNotMade() throws Exception {
+    void aValidateOnlyChangeIsNotApplied() throws Exception {
         gateway.cluster().addTopic("checked", 1);
         String ofTopic = CLUSTER + "/topics/checked/configs";
         String ofBrokers = CLUSTER + "/broker-configs";
@@ -340,7 +340,7 @@ class AdministrationTest {
                 "null|400|The request body is null",
                 "``|400|The request body is missing"
             })
-    void whatARequestCannotMeanIsNamedAndNothingIsMade(String body, int status, String message)
+    void anInvalidRequestIsExplainedAndChangesNothing(String body, int status, String message)
             throws Exception {
         HttpResponse<String> answer = post(CLUSTER + "/topics", body);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
@@ -349,13 +349,13 @@ class AdministrationTest {
     }
 
     @Test
-    void nullForWhatIsLeftOutDoesNoHarm() throws Exception {
+    void nullIsAcceptedForOmittedFields() throws Exception {
         String body = "{\"topic_name\":\"nulls\",\"partitions_count\":null,\"other\":null}";
         assertThat(post(CLUSTER + "/topics", body).statusCode()).isEqualTo(201);
     }
 
     @Test
-    void aBodyThatIsNoJsonIsRefusedInVersionThreesForm() throws Exception {
+    void invalidJsonIsRejectedInTheV3Format() throws Exception {
         HttpResponse<String> answer = post(CLUSTER + "/topics", "{\"topic_name\":");
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.body()).contains("\"error_code\":400").doesNotContain("Exception");
@@ -364,7 +364,7 @@ class AdministrationTest {
     }
 
     @Test
-    void whoAsksForProblemJsonGetsIt() throws Exception {
+    void aClientThatAcceptsProblemJsonGetsIt() throws Exception {
         var request =
                 HttpRequest.newBuilder(gateway.uri(CLUSTER + "/topics/nowhere"))
                         .header("Accept", "application/json, application/problem+json")
@@ -377,7 +377,7 @@ class AdministrationTest {
     }
 
     @Test
-    void healthAndMetricsAnswerToTheNamesThatOthersGiveThem() throws Exception {
+    void healthAndMetricsAreServedAtTheCommonAliasPaths() throws Exception {
         for (String alias : new String[] {"/healthz", "/healthy"}) {
             assertThat(get(alias).body()).contains("\"status\":\"UP\"");
         }

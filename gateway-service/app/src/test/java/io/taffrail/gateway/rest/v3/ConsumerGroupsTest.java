@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Transcripts of version 3's resources of consumer groups. */
+/** Transcripts of the v3 consumer group resources. */
 class ConsumerGroupsTest {
 
     private static final String GROUPS = "/v3/clusters/memory-cluster-id/consumer-groups";
@@ -49,7 +49,9 @@ class ConsumerGroupsTest {
         gateway.close();
     }
 
-    /** A group whose one member reads the topic, and has three records in partition 0 before it. */
+    /**
+     * Creates a group whose only member reads the topic, with three unread records in partition 0.
+     */
     private static void group(String name) throws Exception {
         gateway.cluster().addTopic(name, 2);
         for (int i = 0; i < 3; i++) {
@@ -197,7 +199,7 @@ class ConsumerGroupsTest {
     }
 
     @Test
-    void whatThereIsNotIs404() throws Exception {
+    void unknownResourcesAre404() throws Exception {
         group("there");
         for (String path :
                 List.of(
@@ -212,7 +214,7 @@ class ConsumerGroupsTest {
     }
 
     @Test
-    void whoNeverCommittedIsBehindFromTheLogsStart() throws Exception {
+    void withoutACommitLagCountsFromTheLogStart() throws Exception {
         group("new");
         String lag = get(GROUPS + "/new/lags/new/partitions/0").body();
         assertThat(lag)
@@ -222,7 +224,7 @@ class ConsumerGroupsTest {
     }
 
     @Test
-    void aGroupThatNeverCommittedIsMarkedAndOneWhosePositionIsGoneToo() throws Exception {
+    void missingCommitsAndDeletedPositionsAreReported() throws Exception {
         group("marked");
         assertThat(get(GROUPS + "/marked/lags/marked/partitions/0").body())
                 .contains("\"committed_offset\":null,\"log_start_offset\":0,\"lost_offsets\":0,");

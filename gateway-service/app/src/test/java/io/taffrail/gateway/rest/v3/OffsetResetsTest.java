@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Offsets that are moved and forgotten over HTTP. Each topic has five records in partition 0. */
+/** Resets and deletes offsets over HTTP. Each topic has five records in partition 0. */
 class OffsetResetsTest {
 
     private static final String GROUPS = "/v3/clusters/memory-cluster-id/consumer-groups/";
@@ -39,7 +39,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void aDryRunSaysWhatWouldChangeAndChangesNothing() throws Exception {
+    void aDryRunReportsTheChangesAndAppliesNone() throws Exception {
         group("dry", 3);
         var answer = reset("dry", "?dry_run=true", "{\"to\":\"earliest\"}");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
@@ -55,7 +55,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void offsetsAreMovedInEveryForm() throws Exception {
+    void offsetsAreResetWithEveryPositionSyntax() throws Exception {
         group("forms", 3);
         group("other", 2);
         gateway.groups().commit("other", "", -1, Map.of(partition("forms", 0), 4L));
@@ -81,7 +81,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void aTopicBringsInPartitionsOfWhichNothingIsCommitted() throws Exception {
+    void selectingATopicIncludesPartitionsWithoutACommit() throws Exception {
         group("fresh", 3);
         assertThat(reset("fresh", "", "{\"to\":\"earliest\",\"topics\":[\"fresh\"]}").body())
                 .contains("\"partition_id\":1,\"before\":null,\"after\":0,");
@@ -100,7 +100,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void anOffsetOutsideOfTheLogIsHeldToItAndSaysSo() throws Exception {
+    void anOffsetOutsideTheLogIsClampedAndReported() throws Exception {
         group("clamped", 3);
         gateway.cluster().deleteRecordsBefore(partition("clamped", 0), 2);
         assertThat(reset("clamped", "", "{\"to\":\"1\"}").body())
@@ -112,7 +112,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void nothingIsMovedWhileSomebodyIsInTheGroup() throws Exception {
+    void aGroupWithMembersIsNotReset() throws Exception {
         group("active", 3);
         join("active");
         var refused = reset("active", "", "{\"to\":\"earliest\"}");
@@ -128,7 +128,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void aRefusalIsAProblemForWhoAsksForOne() throws Exception {
+    void aRejectionIsProblemJsonOnRequest() throws Exception {
         group("problem", 3);
         join("problem");
         var request =
@@ -144,7 +144,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void whatIsNotThereIs404AndWhatMakesNoSenseIs400() throws Exception {
+    void unknownResourcesAre404AndInvalidInputIs400() throws Exception {
         group("there", 3);
         assertThat(reset("not", "", "{\"to\":\"earliest\"}").statusCode()).isEqualTo(404);
         assertThat(reset("there", "", "{\"to\":\"group:not\"}").statusCode()).isEqualTo(404);
@@ -163,7 +163,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void offsetsAndGroupsAreForgotten() throws Exception {
+    void offsetsAndGroupsAreDeleted() throws Exception {
         group("forgotten", 3);
         gateway.groups().commit("forgotten", "", -1, Map.of(partition("forgotten", 1), 0L));
         assertThat(send("DELETE", "forgotten/offsets/forgotten/partitions/0", "").statusCode())
@@ -176,7 +176,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void itIsAllDescribed() throws Exception {
+    void allRoutesAreInTheOpenApiDocument() throws Exception {
         var request = HttpRequest.newBuilder(gateway.uri("/openapi.json")).build();
         assertThat(client.send(request, BodyHandlers.ofString()).body())
                 .contains("/v3/clusters/{cluster}/consumer-groups/{group}/offsets:reset")

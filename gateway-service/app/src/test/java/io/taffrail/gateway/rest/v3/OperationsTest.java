@@ -3,7 +3,7 @@ package io.taffrail.gateway.rest.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.app.MemoryGateway;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataEvent.ChangeReason;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What operators ask a gateway over HTTP. */
+/** Cluster operations over HTTP. */
 class OperationsTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";
@@ -45,7 +45,7 @@ class OperationsTest {
     }
 
     @Test
-    void aReassignmentIsBegunListedAndCancelled() throws Exception {
+    void aReassignmentIsStartedListedAndCancelled() throws Exception {
         gateway.cluster().addTopic("moving", 2);
         String path = CLUSTER + "/topics/moving/partitions/0/reassignment";
         assertThat(send("GET", path, "").statusCode()).isEqualTo(404);
@@ -70,7 +70,7 @@ class OperationsTest {
     }
 
     @Test
-    void manyReassignmentsAreDecidedOneByOne() throws Exception {
+    void severalReassignmentsHaveIndependentResults() throws Exception {
         gateway.cluster().addTopic("many", 2);
 
         HttpResponse<String> answer =
@@ -91,7 +91,7 @@ class OperationsTest {
     }
 
     @Test
-    void whoLeavesOutWhatIsNeededIsToldWhat() throws Exception {
+    void aMissingFieldIsNamedInTheError() throws Exception {
         gateway.cluster().addTopic("asked", 1);
         String path = CLUSTER + "/topics/asked/partitions/0/reassignment";
         assertThat(send("PUT", path, "{}").body()).contains("replicas is required");
@@ -111,7 +111,7 @@ class OperationsTest {
     }
 
     @Test
-    void anElectionAnswersForEachPartition() throws Exception {
+    void anElectionHasAResultForEachPartition() throws Exception {
         gateway.cluster().addTopic("led", 2);
         PartitionImage second = gateway.cluster().image().partition("led", 1);
         gateway.cluster()
@@ -139,7 +139,7 @@ class OperationsTest {
     }
 
     @Test
-    void aDrainTellsWhatTheBrokerStillLeadsAndEnds() throws Exception {
+    void aDrainReportsTheRemainingLeadersAndCanBeEnded() throws Exception {
         gateway.cluster().addTopic("kept", 3);
         String path = CLUSTER + "/brokers/2/drain";
         assertThat(send("GET", path, "").body()).contains("\"is_draining\":false");
@@ -160,7 +160,7 @@ class OperationsTest {
     }
 
     @Test
-    void onlyABrokerThatIsGoneIsForgotten() throws Exception {
+    void onlyAStoppedBrokerCanBeUnregistered() throws Exception {
         register(5, true);
         assertThat(send("DELETE", CLUSTER + "/brokers/5", "").statusCode()).isEqualTo(204);
         assertThat(gateway.cluster().image().node(5)).isNull();
@@ -172,7 +172,7 @@ class OperationsTest {
     }
 
     @Test
-    void theQuorumTellsWhoLeadsAndWhoIsBehind() throws Exception {
+    void theQuorumReportsItsLeaderAndEachVotersLag() throws Exception {
         assertThat(send("GET", CLUSTER + "/quorum", "").body())
                 .contains("\"kind\":\"KafkaQuorum\"")
                 .contains("\"leader_id\":3,\"leader_epoch\":7,\"committed_index\":100")
@@ -198,7 +198,7 @@ class OperationsTest {
     }
 
     @Test
-    void aBrokerIsAskedForItsSettingsAndTheyCanBeChanged() throws Exception {
+    void aBrokersSettingsAreQueriedAndChanged() throws Exception {
         String path = CLUSTER + "/brokers/2/configs";
         assertThat(send("GET", path, "").body())
                 .contains("\"kind\":\"KafkaBrokerConfigList\"")
@@ -243,7 +243,7 @@ class OperationsTest {
     }
 
     @Test
-    void aclsAreRefusedAsAKafkaWithoutAnAuthorizerRefusesThem() throws Exception {
+    void aclRequestsAreRejectedWithoutAnAuthorizerAsInKafka() throws Exception {
         for (String method : List.of("GET", "POST", "DELETE")) {
             HttpResponse<String> answer = send(method, CLUSTER + "/acls", "");
             assertThat(answer.statusCode()).as(method).isEqualTo(400);
@@ -269,7 +269,7 @@ class OperationsTest {
         assertThat(send("POST", path + ":alter", checked).statusCode()).isEqualTo(204);
         assertThat(send("GET", path, "").body()).doesNotContain("\"777\"");
 
-        gateway.cluster().refuseNextChange(Rejection.INVALID_CONFIG);
+        gateway.cluster().refuseNextChange(ErrorCode.INVALID_CONFIG);
         HttpResponse<String> some =
                 send("POST", path + ":alter", change.formatted("retention.ms", "several-2", false));
         assertThat(some.statusCode()).isEqualTo(207);

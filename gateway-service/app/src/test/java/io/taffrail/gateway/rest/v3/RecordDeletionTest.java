@@ -16,7 +16,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Old records that are deleted over HTTP. Each topic has five records in partition 0 of two. */
+/**
+ * Deletes old records over HTTP. Each topic has two partitions, and five records in partition 0.
+ */
 class RecordDeletionTest {
 
     private static final String TOPICS = "/v3/clusters/memory-cluster-id/topics/";
@@ -37,7 +39,7 @@ class RecordDeletionTest {
     }
 
     @Test
-    void aDryRunCountsTheRecordsThatGoAndDeletesNone() throws Exception {
+    void aDryRunCountsTheRecordsAndDeletesNone() throws Exception {
         topic("counted");
         var answer = delete("counted", "?dry_run=true", "{\"before\":\"latest\"}");
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
@@ -51,7 +53,7 @@ class RecordDeletionTest {
     }
 
     @Test
-    void recordsGoUpToAnOffsetOrATime() throws Exception {
+    void recordsAreDeletedUpToAnOffsetOrATime() throws Exception {
         topic("shortened");
         assertStartsAt("{\"before\":\"1h\"}", 0);
         assertStartsAt("{\"before\":\"shortened:0=1\"}", 1);
@@ -68,7 +70,7 @@ class RecordDeletionTest {
     }
 
     @Test
-    void anOffsetBehindTheEndOfOnePartitionDeletesNothingInAny() throws Exception {
+    void anOffsetBeyondTheEndOfOnePartitionDeletesNothingInAny() throws Exception {
         topic("even");
         var answer = delete("even", "", "{\"before\":\"3\"}");
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -77,7 +79,7 @@ class RecordDeletionTest {
     }
 
     @Test
-    void aCompactedTopicIsRefusedAlsoInADryRun() throws Exception {
+    void aCompactedTopicIsRejectedEvenInADryRun() throws Exception {
         topic("compacted");
         gateway.cluster()
                 .apply(
@@ -90,7 +92,7 @@ class RecordDeletionTest {
     }
 
     @Test
-    void whatIsNotThereOrMakesNoSenseIsNamed() throws Exception {
+    void unknownResourcesAndInvalidInputAreNamed() throws Exception {
         topic("named");
         assertThat(delete("not", "", "{\"before\":\"latest\"}").statusCode()).isEqualTo(404);
         assertThat(delete("named", "", "{\"before\":\"latest\",\"partitions\":[7]}").statusCode())

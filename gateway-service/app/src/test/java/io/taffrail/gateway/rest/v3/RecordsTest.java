@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Transcripts of records that are sent by version 3, as a stream and as a batch. */
+/** Transcripts of the v3 produce API, as a stream and as a batch. */
 class RecordsTest {
 
     private static final String TOPICS = "/v3/clusters/memory-cluster-id/topics/";
@@ -47,7 +47,7 @@ class RecordsTest {
     }
 
     @Test
-    void aRecordHasAKeyAValueHeadersAPlaceAndATime() throws Exception {
+    void aRecordHasAKeyValueHeadersPartitionAndTimestamp() throws Exception {
         gateway.cluster().addTopic("one", 2);
         var answer =
                 post(
@@ -70,7 +70,7 @@ class RecordsTest {
     }
 
     @Test
-    void recordsFollowEachOtherWithAnythingBetweenThemOrNothing() throws Exception {
+    void recordsMayBeSeparatedByAnyWhitespaceOrNone() throws Exception {
         gateway.cluster().addTopic("many", 1);
         var answer =
                 post(
@@ -89,7 +89,7 @@ class RecordsTest {
     }
 
     @Test
-    void aRecordThatCannotBeReadIsToldInItsTurn() throws Exception {
+    void anInvalidRecordIsReportedInOrder() throws Exception {
         gateway.cluster().addTopic("turns", 1);
         var answer =
                 post(
@@ -116,7 +116,7 @@ class RecordsTest {
     }
 
     @Test
-    void whatIsNoObjectEndsTheStream() throws Exception {
+    void inputThatIsNotAnObjectEndsTheStream() throws Exception {
         gateway.cluster().addTopic("ends", 1);
         assertThat(post("ends/records", value("STRING", "\"a\"") + "[]").body().split("\r\n"))
                 .satisfiesExactly(
@@ -133,7 +133,7 @@ class RecordsTest {
     }
 
     @Test
-    void aRecordOfAnotherShapeIs400AndTheStreamGoesOn() throws Exception {
+    void aMalformedRecordIs400AndTheStreamContinues() throws Exception {
         gateway.cluster().addTopic("shapes", 1);
         var answer =
                 post(
@@ -155,7 +155,7 @@ class RecordsTest {
     }
 
     @Test
-    void brokenJsonIsToldByItsPlaceInTheBody() throws Exception {
+    void invalidJsonIsReportedWithItsPositionInTheBody() throws Exception {
         gateway.cluster().addTopic("broken", 1);
         String body = value("JSON", "1") + "\n{\"value\":\n {'type':1}}";
         assertThat(post("broken/records", body).body())
@@ -200,7 +200,7 @@ class RecordsTest {
     }
 
     @Test
-    void aBatchTellsOfEachEntryByItsId() throws Exception {
+    void aBatchReportsEachEntryByItsId() throws Exception {
         gateway.cluster().addTopic("batch", 1);
         var answer =
                 post(
@@ -219,7 +219,7 @@ class RecordsTest {
     }
 
     @Test
-    void aBatchHasOneToTenEntriesWithIdsOfTheirOwn() throws Exception {
+    void aBatchHasOneToTenEntriesWithUniqueIds() throws Exception {
         gateway.cluster().addTopic("bounds", 1);
         String entry = "{\"id\":\"%d\",\"value\":null},";
         var tooMany = new StringBuilder();
@@ -245,7 +245,7 @@ class RecordsTest {
     }
 
     @Test
-    void whereNothingCanBeSentTheStatusSaysSo() throws Exception {
+    void theStatusIsAnErrorWhenNothingCanBeSent() throws Exception {
         gateway.cluster().addTopic("there", 1);
         assertThat(post("nowhere/records", "{}").statusCode()).isEqualTo(404);
         assertThat(post("nowhere/records:batch", "{}").body()).contains("40403");

@@ -34,7 +34,7 @@ class TopicDefinitionsTest {
     }
 
     @Test
-    void whatIsExportedCanBeImported() throws Exception {
+    void anExportCanBeImported() throws Exception {
         gateway.cluster().addTopic("orders", 2);
         gateway.cluster().addTopic("__consumer_offsets", 50);
         put("/topic-definitions", "{\"name\":\"orders\",\"settings\":{\"retention.ms\":\"1000\"}}");
@@ -79,7 +79,7 @@ class TopicDefinitionsTest {
     }
 
     @Test
-    void nothingIsChangedWhenOnePartCannotBeDone() throws Exception {
+    void nothingIsChangedWhenOnePartIsInvalid() throws Exception {
         gateway.cluster().addTopic("orders", 2);
         HttpResponse<String> answer =
                 put(
@@ -96,7 +96,7 @@ class TopicDefinitionsTest {
     }
 
     @Test
-    void aFileOfAnotherEditorIsReadToo() throws Exception {
+    void aFileInAnotherTextEncodingIsAccepted() throws Exception {
         String file = "\ufeff{\r\n\"topics\": [\r\n{\"name\": \"a\"}\r\n]}\r\n";
         assertThat(put("/topic-definitions", file).body()).contains("\"created_count\":1");
         var utf16 =
@@ -116,7 +116,7 @@ class TopicDefinitionsTest {
     }
 
     @Test
-    void aFileAboutAnotherTopicThanItsPathIsRefused() throws Exception {
+    void aFileWhoseTopicDiffersFromThePathIsRejected() throws Exception {
         assertThat(put("/topic-definitions/bills", "{\"name\":\"orders\"}").body())
                 .contains("The path names topic bills, but the file defines orders");
         assertThat(put("/topic-definitions?dryrun=true", "{\"name\":\"orders\"}").body())
@@ -126,7 +126,7 @@ class TopicDefinitionsTest {
     }
 
     @Test
-    void moreTopicsThanAreChangedTogetherAreCreated() throws Exception {
+    void moreTopicsThanOneBatchAreCreated() throws Exception {
         var file = new StringBuilder("{\"topics\":[");
         for (int i = 0; i < 150; i++) {
             file.append(i == 0 ? "" : ",").append("{\"name\":\"many-").append(i).append("\"}");
@@ -137,7 +137,7 @@ class TopicDefinitionsTest {
     }
 
     @Test
-    void itIsDescribed() throws Exception {
+    void theRoutesAreInTheOpenApiDocument() throws Exception {
         var request = HttpRequest.newBuilder(gateway.uri("/openapi.json")).build();
         assertThat(client.send(request, BodyHandlers.ofString()).body())
                 .contains("/v3/clusters/{cluster}/topic-definitions/{topic}")

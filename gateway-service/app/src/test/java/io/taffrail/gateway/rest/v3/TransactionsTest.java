@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Transactions that are listed, described and aborted, and one that hangs. */
+/** Lists, describes and aborts transactions, including a hanging one. */
 class TransactionsTest {
 
     private static final String CLUSTER = "/v3/clusters/memory-cluster-id";
@@ -62,7 +62,7 @@ class TransactionsTest {
         return JsonPath.read(answer.body(), member);
     }
 
-    /** Writes two records for it, which its coordinator knows of. */
+    /** Opens a transaction that its coordinator tracks, with two records. */
     private static TopicPartition open(String id, long producer) {
         gateway.cluster().addTopic(id, 1);
         var partition = new TopicPartition(id, 0);
@@ -86,7 +86,7 @@ class TransactionsTest {
     }
 
     @Test
-    void anOpenTransactionIsDescribedWithWhatItHoldsBackAndAborted() throws Exception {
+    void anOpenTransactionIsDescribedWithItsBlockedRecordsAndAborted() throws Exception {
         open("shop", 11);
         assertThat((List<?>) read(TRANSACTIONS + "?state=open&id=sho.", "$.data[*].state"))
                 .isEqualTo(List.of("ONGOING"));
@@ -109,7 +109,7 @@ class TransactionsTest {
     }
 
     @Test
-    void aTransactionThatNoCoordinatorKnowsIsEndedInItsPartition() throws Exception {
+    void aHangingTransactionIsAbortedInItsPartition() throws Exception {
         TopicPartition partition = open("known", 21);
         write(partition, 22);
         String path = CLUSTER + "/topics/known/partitions/0/transactions";
@@ -127,7 +127,7 @@ class TransactionsTest {
     }
 
     @Test
-    void theDashboardShowsTheOldestFirstAndThoseThatHang() throws Exception {
+    void theDashboardListsOpenAndHangingTransactionsOldestFirst() throws Exception {
         TopicPartition partition = open("shown", 31);
         write(partition, 32);
         gateway.groups().commit("readers", "", -1, Map.of(partition, 0L));
@@ -203,7 +203,7 @@ class TransactionsTest {
                 "?older_than=soon | 400 | 10m",
                 "/nobody | 404 | Transactional id nobody does not exist"
             })
-    void badInputIsRefusedWithTheRemedy(String rest, int status, String remedy) throws Exception {
+    void invalidInputIsRejectedWithTheRemedy(String rest, int status, String remedy) throws Exception {
         var answer = ask("GET", TRANSACTIONS + rest);
         assertThat(answer.statusCode()).isEqualTo(status);
         assertThat(answer.body()).contains(remedy);

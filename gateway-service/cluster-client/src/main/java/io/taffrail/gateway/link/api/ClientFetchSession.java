@@ -28,7 +28,9 @@ final class ClientFetchSession {
 
     private Map<Key, Position> positions = Map.of();
 
-    /** A response omits the partitions whose offsets are as last reported. */
+    /**
+     * The last reported offsets. A response omits the partitions whose offsets have not changed.
+     */
     private final Map<Key, Fetched> reported = new HashMap<>();
 
     private final Set<Key> movedStarts = new HashSet<>();

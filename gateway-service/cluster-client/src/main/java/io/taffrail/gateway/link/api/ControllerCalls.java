@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** One request to the active controller, and its answer or why there is none. */
+/** Sends a request to the active controller, and returns its response or an error. */
 final class ControllerCalls {
 
     static final int TIMEOUT_MS = 15_000;
@@ -19,7 +19,7 @@ final class ControllerCalls {
         this.requests = requests;
     }
 
-    /** Whether every controller knows {@link ValidateOnly}. */
+    /** Whether every controller supports {@link ValidateOnly}. */
     boolean canValidate() {
         return ValidateOnly.isSupported(requests.image());
     }
@@ -38,7 +38,7 @@ final class ControllerCalls {
     }
 
     /**
-     * @param what names what was to be changed, for a refusal without a message
+     * @param what names the affected resource, for an error without a message
      */
     static Answer<Done> done(short code, @Nullable String message, String what) {
         return Refusals.isError(code) ? Refusals.of(code, message, what) : Answer.of(Done.DONE);

@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -22,15 +22,15 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the gateway that coordinates a group, in the image of the moment, and asks it. */
+/** Looks up a group's coordinator in the current metadata image, and sends requests to it. */
 final class Coordinators {
 
-    /** Apart from produce and fetch, which take longer and use any number of lanes from 0 on. */
+    /** Separate from produce and fetch requests, which take longer and use lanes from 0 upwards. */
     private static final int LANE = -1;
 
     private static final int TIMEOUT_MS = 10_000;
 
-    /** About five seconds in total, which covers a takeover with the default session timeout. */
+    /** About five seconds in total, which covers a failover with the default session timeout. */
     private static final Backoff BACKOFF = new Backoff(50, 500);
 
     private static final int ATTEMPTS_MAX = 13;
@@ -43,8 +43,8 @@ final class Coordinators {
     }
 
     /**
-     * Repeats a user's administrative request through a takeover. The gateway's own polls repeat
-     * anyway.
+     * Retries a user's administrative request during a coordinator failover. The gateway's own
+     * polls repeat anyway.
      */
     <T> CompletableFuture<Answer<T>> retrying(Supplier<CompletableFuture<Answer<T>>> request) {
         return retrying(request, Coordinators::isTemporary);
@@ -59,7 +59,7 @@ final class Coordinators {
 
     static boolean isTemporary(Answer<?> response) {
         return response instanceof Answer.Refused<?>(Rejected why)
-                && (GroupAnswers.isElsewhere(why) || why.reason() == Rejection.NETWORK_EXCEPTION);
+                && (GroupAnswers.isElsewhere(why) || why.reason() == ErrorCode.NETWORK_EXCEPTION);
     }
 
     private static <T> CompletableFuture<T> attempt(
@@ -81,7 +81,7 @@ final class Coordinators {
                 });
     }
 
-    /** As {@link #ask}, through a takeover. */
+    /** As {@link #ask}, with retries during a coordinator failover. */
     <R extends ApiMessage, T> CompletableFuture<Answer<T>> administer(
             String group, ApiMessage request, Class<R> type, Function<R, Answer<T>> read) {
         return retrying(
@@ -89,12 +89,18 @@ final class Coordinators {
                 response -> areNeeded() && isTemporary(response));
     }
 
-    /** Whether any client has ever joined or committed: their topic is made for the first. */
+    /**
+     * Whether any client has ever joined a group or committed offsets, which creates the offsets
+     * topic.
+     */
     boolean areNeeded() {
         return requests.image().topic(CoordinatedTopics.CONSUMER_OFFSETS) != null;
     }
 
-    /** Whether a live gateway has each coordinator partition. False before the first metadata. */
+    /**
+     * Whether every coordinator partition is assigned to a live gateway. False before the first
+     * metadata.
+     */
     boolean areAllAssigned() {
         MetadataImage now = requests.image();
         if (now.clusterId().isEmpty()) {
@@ -124,8 +130,8 @@ final class Coordinators {
     }
 
     /**
-     * @param gateway null when there is none
-     * @param what it coordinates, for people
+     * @param gateway null if there is no coordinator
+     * @param what names the coordinated resource in error messages
      */
     <R extends ApiMessage, T> CompletableFuture<Answer<T>> ask(
             @Nullable NodeImage gateway,
@@ -137,7 +143,7 @@ final class Coordinators {
         return gateway == null
                 ? CompletableFuture.completedFuture(
                         Answer.refused(
-                                Rejection.COORDINATOR_NOT_AVAILABLE,
+                                ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                 "no coordinator is available for " + what + " yet: retry"))
                 : ask(gateway, lane, request, type, read);
     }
@@ -157,7 +163,7 @@ final class Coordinators {
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.COORDINATOR_NOT_AVAILABLE,
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "gateway " + gateway.id() + " has no Kafka listener"));
         }
         return requests.send(

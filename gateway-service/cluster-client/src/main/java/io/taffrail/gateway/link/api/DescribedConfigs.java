@@ -15,7 +15,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfig
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 
-/** Kafka's DescribeConfigs, asked of one broker about itself. */
+/** Builds and reads a DescribeConfigs request for a broker's own settings. */
 final class DescribedConfigs {
 
     private DescribedConfigs() {}
@@ -64,7 +64,7 @@ final class DescribedConfigs {
                 .toList();
     }
 
-    /** The numbers of KIP-226; a source that we do not know yet is none of those that change. */
+    /** The source ids of KIP-226. An unknown source is treated as not dynamic. */
     private static ConfigSource source(byte number) {
         return switch (number) {
             case 2 -> ConfigSource.DYNAMIC_BROKER;

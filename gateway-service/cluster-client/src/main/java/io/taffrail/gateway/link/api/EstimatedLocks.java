@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Received;
 import io.taffrail.gateway.link.Received.Job;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.wire.Holding;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A worker's locks as far as its gateway can tell. Used only below {@link
- * RulesLevels#WORKER_SESSIONS}, where leaders do not report them. Thread-safe.
+ * The gateway's estimate of a worker's locks. Used only below {@link RulesLevels#WORKER_SESSIONS},
+ * where leaders do not report them. Thread-safe.
  */
 final class EstimatedLocks {
 
@@ -26,7 +26,7 @@ final class EstimatedLocks {
     private long silentAtCommands = -1;
 
     /**
-     * @param requestedMs precedes the lock, so that it ends here before it ends at the leader
+     * @param requestedMs precedes the lock, so that it expires here before it does at the leader
      */
     synchronized void add(Received received, int deliveryLimit, long commands, long requestedMs) {
         List<Job> jobs = received.jobs();
@@ -58,7 +58,7 @@ final class EstimatedLocks {
                     (_, lock) -> new Lock(lock.job, endMs, lock.commands, lock.isLastAttempt));
         } else if (action != Action.RENEW
                 && (result.error() == null
-                        || result.hasFailedWith(Rejection.INVALID_RECORD_STATE))) {
+                        || result.hasFailedWith(ErrorCode.INVALID_RECORD_STATE))) {
             byReceipt.remove(receipt);
         }
     }

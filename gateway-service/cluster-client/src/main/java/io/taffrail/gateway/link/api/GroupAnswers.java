@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.GroupDirectory.Description;
 import io.taffrail.gateway.link.GroupDirectory.Member;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -24,7 +24,7 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.types.SchemaException;
 
-/** Reads what coordinators say of groups, in either protocol's words. */
+/** Converts coordinator responses about groups of either protocol. */
 final class GroupAnswers {
 
     private static final String CONSUMER = "consumer";
@@ -40,7 +40,7 @@ final class GroupAnswers {
         this.image = image;
     }
 
-    /** Whether another node, or this one later, knows better. */
+    /** Whether a retry, later or at another node, may succeed. */
     static boolean isElsewhere(Rejected why) {
         return switch (why.reason()) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS -> true;
@@ -86,7 +86,7 @@ final class GroupAnswers {
         }
         if (group.groupState().equals(DEAD)) {
             return Answer.refused(
-                    Rejection.GROUP_ID_NOT_FOUND, "group " + group.groupId() + " does not exist");
+                    ErrorCode.GROUP_ID_NOT_FOUND, "group " + group.groupId() + " does not exist");
         }
         List<Member> members = new ArrayList<>();
         for (var member : group.members()) {
@@ -110,7 +110,10 @@ final class GroupAnswers {
                         members));
     }
 
-    /** Members of other kinds of groups, such as Connect's, have bytes there that say otherwise. */
+    /**
+     * Other kinds of groups, such as Connect's, use a different assignment format, and yield no
+     * partitions.
+     */
     private static Set<TopicPartition> assigned(byte[] assignment) {
         Set<TopicPartition> assigned = new HashSet<>();
         if (assignment.length > 0) {
@@ -131,7 +134,7 @@ final class GroupAnswers {
         return gateway == null ? -1 : gateway.id();
     }
 
-    /** All that the group has committed. */
+    /** All committed offsets of the group. */
     Answer<Map<TopicPartition, Long>> offsets(
             OffsetFetchResponseData.OffsetFetchResponseGroup group) {
         if (Refusals.isError(group.errorCode())) {

@@ -3,7 +3,7 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.Read;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Finds the leader of a partition in the present image. */
+/** Finds the leader of a partition in the current metadata image. */
 final class Leaders {
 
     private final Supplier<MetadataImage> image;
@@ -27,7 +27,7 @@ final class Leaders {
         this.image = image;
     }
 
-    /** Where to send a request for a partition, and what to call its topic there. */
+    /** The address, topic id and leader epoch for a request to a partition. */
     record Leader(NodeAddress address, UUID topicId, int leaderEpoch) {}
 
     Answer<Leader> of(TopicPartition key) {
@@ -36,18 +36,18 @@ final class Leaders {
         PartitionImage partition = topic == null ? null : topic.partition(key.partition());
         if (topic == null && now.clusterId().isEmpty()) {
             return Answer.refused(
-                    Rejection.LEADER_NOT_AVAILABLE,
+                    ErrorCode.LEADER_NOT_AVAILABLE,
                     "the gateway has no metadata yet, so the leader of " + key + " is not known");
         }
         if (topic == null || partition == null) {
             return Answer.refused(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION, "partition " + key + " does not exist");
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "partition " + key + " does not exist");
         }
         NodeImage node = partition.hasLeader() ? now.node(partition.leader()) : null;
         Endpoint endpoint = node == null ? null : Listeners.kafkaEndpoint(node);
         if (endpoint == null) {
             return Answer.refused(
-                    Rejection.LEADER_NOT_AVAILABLE,
+                    ErrorCode.LEADER_NOT_AVAILABLE,
                     "partition "
                             + key
                             + " has no leader: its replicas "
@@ -67,9 +67,8 @@ final class Leaders {
     }
 
     /**
-     * The partitions by the node that leads them.
-     *
-     * @param refused takes the refusal of those that have no leader
+     * Groups the partitions by leader.
+     * @param refused receives the errors of partitions that have no leader
      */
     <T> Map<NodeAddress, Map<TopicPartition, Leader>> byNode(
             Collection<TopicPartition> partitions, Map<TopicPartition, Answer<T>> refused) {

@@ -38,14 +38,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gateway's tie to the cluster: one client for all nodes, and the link to the controller, which
- * starts when it is known where the controllers are. Before that the cluster looks empty.
+ * The gateway's connection to the cluster: one client for all nodes, and the controller link, which
+ * starts once the controllers' addresses are known. Until then the metadata is empty.
  */
 public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, AutoCloseable {
 
     /**
-     * Subscribers that come back all at once, each with a question for each of its partitions, are
-     * no reason to refuse any.
+     * High enough that no request is rejected when all subscribers reconnect at once, each with a
+     * request per partition.
      */
     private static final int IN_FLIGHT_MAX = 20_000;
 
@@ -74,7 +74,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
 
     /**
      * @param security how it connects to the other nodes
-     * @param rules for users, as they hold on this gateway
+     * @param rules the access rules in effect on this gateway
      */
     public LinkedCluster(int nodeId, NodeSecurity security, Supplier<AccessRules> rules) {
         this.nodeId = nodeId;
@@ -102,7 +102,10 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
         this.queueWatches = new QueueWatches(requests);
     }
 
-    /** Names this life of the gateway, as soon as it has one: its members go when it is over. */
+    /**
+     * Identifies the gateway's incarnation once it is registered, so that its group members are
+     * removed when it ends.
+     */
     private String clientId() {
         long nodeEpoch = nodeEpoch();
         return nodeEpoch < 0
@@ -110,13 +113,13 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
                 : new GatewayLife(nodeId, nodeEpoch).clientId();
     }
 
-    /** Under which the controllers know this run of the node; negative before they do. */
+    /** The epoch of this node's registration; negative before it is registered. */
     public long nodeEpoch() {
         ControllerLink known = link;
         return known == null ? -1 : known.nodeEpoch();
     }
 
-    /** Makes the link, which then waits to be told to register. */
+    /** Creates the controller link, which does not register until it is instructed to. */
     public ControllerLink connect(LinkConfig config, Loop loop) {
         controllers = config.controllers();
         var connected = new ControllerLink(config, client, loop);
@@ -151,7 +154,7 @@ public final class LinkedCluster implements ClusterMetadata, ClusterForUsers, Au
         return markers;
     }
 
-    /** Asks the coordinators of transactions what belongs to them. */
+    /** Queries transaction coordinators for the partitions in their transactions. */
     public TransactionPartitions transactionPartitions() {
         return transactionPartitions;
     }

@@ -8,7 +8,7 @@ import io.taffrail.gateway.link.api.ClientFetchSession.Key;
 import io.taffrail.gateway.link.api.ClientFetchSession.Position;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.errors.ErrorTable;
 import java.util.ArrayList;
@@ -44,7 +44,9 @@ final class LongPolls {
     private boolean isInterrupted;
     private boolean isLingering;
 
-    /** The readers that have just got a result, and are likely to poll again at once. */
+    /**
+     * The number of readers that have just received a result, and are likely to poll again at once.
+     */
     private int returning;
 
     private long round;
@@ -175,9 +177,9 @@ final class LongPolls {
 
     private void onResponse(
             FetchResponseData response, List<Poll> polls, Map<Key, Position> positions) {
-        Rejection error = ErrorTable.rejection(response.errorCode());
-        if (error == Rejection.FETCH_SESSION_ID_NOT_FOUND
-                || error == Rejection.INVALID_FETCH_SESSION_EPOCH) {
+        ErrorCode error = ErrorTable.rejection(response.errorCode());
+        if (error == ErrorCode.FETCH_SESSION_ID_NOT_FOUND
+                || error == ErrorCode.INVALID_FETCH_SESSION_EPOCH) {
             session.reset();
             return;
         }
@@ -226,7 +228,7 @@ final class LongPolls {
     private void complete(Poll poll, Answer<Fetched> result) {
         remove(poll);
         returning++;
-        // Each reader moves its own buffer.
+        // Each reader needs its own buffer position.
         poll.result()
                 .complete(
                         result.map(all ->

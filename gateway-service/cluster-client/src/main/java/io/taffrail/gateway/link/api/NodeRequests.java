@@ -14,8 +14,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a gateway asks other nodes: for itself, or for a user. What it asks for a user passes the
- * rule of its API before it leaves, since nodes believe each other.
+ * Sends requests to other nodes, for the gateway itself or for a user. A user's request is
+ * authorized before it is sent, because nodes trust each other.
  */
 final class NodeRequests {
 
@@ -61,7 +61,7 @@ final class NodeRequests {
         return guarded(request, type, rest -> client.send(address, lane, rest, timeoutMs, type));
     }
 
-    /** To the active controller, which is told the user's name. */
+    /** Sends to the active controller, including the user's name. */
     <T extends ApiMessage> CompletableFuture<T> sendToController(
             ApiMessage request, long timeoutMs, Class<T> type) {
         Access asking = user;
@@ -82,18 +82,18 @@ final class NodeRequests {
                                         type));
     }
 
-    /** To the active controller, of what may take it long to answer. */
+    /** Sends a potentially slow query to the active controller. */
     <T extends ApiMessage> CompletableFuture<T> lookUp(
             ApiMessage request, long timeoutMs, Class<T> type) {
         return guarded(request, type, rest -> link.get().lookUp(rest, timeoutMs, type));
     }
 
-    /** Whether it may be asked; nothing is sent. */
+    /** Whether the request is authorized. Nothing is sent. */
     boolean allows(ApiMessage request) {
         return user == null || Guard.allows(user, image.get(), request);
     }
 
-    /** What this gateway can answer itself, by the same rule as any node. */
+    /** Handles a request locally, with the same authorization as any other node. */
     <T extends ApiMessage> CompletableFuture<T> answerHere(
             ApiMessage request, Class<T> type, Function<ApiMessage, T> answer) {
         return guarded(

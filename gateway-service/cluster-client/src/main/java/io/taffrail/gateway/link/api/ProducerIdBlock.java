@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** The producer ids that the controller gave this gateway and that are still free. */
+/** The unused producer ids that the controller has allocated to this gateway. */
 final class ProducerIdBlock {
 
     private long next;
@@ -12,7 +12,7 @@ final class ProducerIdBlock {
         return next < end ? next++ : null;
     }
 
-    /** Takes in a new block, and its first id out at once. */
+    /** Installs a new block and returns its first id, atomically. */
     synchronized long refill(long first, int count) {
         next = first + 1;
         end = first + count;

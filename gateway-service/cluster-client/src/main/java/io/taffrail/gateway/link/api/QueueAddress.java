@@ -25,9 +25,8 @@ import org.apache.kafka.common.message.ShareFetchResponseData;
 record QueueAddress(String group, UUID topicId, NodeAddress leader) {
 
     /**
-     * The topic's partitions by their leader.
-     *
-     * @param offline takes the errors of those that have none
+     * Groups the topic's partitions by leader.
+     * @param offline receives the errors of partitions that have no leader
      */
     static Map<QueueAddress, List<Integer>> all(
             NodeRequests requests, String group, TopicImage topic, Consumer<Rejected> offline) {

@@ -37,7 +37,7 @@ final class QueueWatches {
         this.requests = requests;
     }
 
-    /** Completes when it is the caller's turn to try again, or after the time. */
+    /** Completes when it is the caller's turn to try again, or after the timeout. */
     CompletableFuture<Boolean> awaitRecords(String group, UUID topicId, long waitMs) {
         var queue = new QueueId(group, topicId);
         var turn = new CompletableFuture<Boolean>();

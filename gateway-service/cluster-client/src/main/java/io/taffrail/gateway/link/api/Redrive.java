@@ -8,7 +8,7 @@ import io.taffrail.gateway.link.Received;
 import io.taffrail.gateway.link.Received.Job;
 import io.taffrail.gateway.link.WorkQueue;
 import io.taffrail.gateway.link.WorkQueue.Redriven;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.records.CorruptBatchException;
 import io.taffrail.protocol.records.DeadLetter;
@@ -64,7 +64,7 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
         for (int i = 0; i < own.size(); i++) {
             Job letter = own.get(i);
             Item source = items.get(i);
-            boolean isDeleted = results.get(i).hasFailedWith(Rejection.OFFSET_OUT_OF_RANGE);
+            boolean isDeleted = results.get(i).hasFailedWith(ErrorCode.OFFSET_OUT_OF_RANGE);
             if (isDeleted) {
                 deleted.add(
                         new WorkQueue.Deleted(
@@ -75,7 +75,7 @@ record Redrive(QueueLeaders leaders, String group, TopicImage topic, WorkQueue l
             }
             (isDeleted || results.get(i).error() == null ? done : postponed).add(letter.receipt());
         }
-        // Letters that cannot be settled count as remaining.
+        // Dead letters that cannot be settled count as remaining.
         var _ = letters.settle(done, Action.ACCEPT, QueueCommand.BY_SETTING, null).join();
         var _ = letters.settle(postponed, Action.RETURN, REDRIVE_RETRY_MS, null).join();
         int redriven = own.size() - deleted.size() - postponed.size();

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.protocol.errors.ErrorTable;
 import java.util.concurrent.CompletionException;
@@ -9,37 +9,37 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns error codes and broken connections into refusals. */
+/** Converts error codes and connection failures to rejections. */
 final class Refusals {
 
     private Refusals() {}
 
-    /** A refusal for an error code that is not NONE. */
+    /** The rejection for an error code other than NONE. */
     static <T> Answer<T> of(short code, @Nullable String message, String what) {
-        Rejection reason = ErrorTable.rejection(code);
+        ErrorCode reason = ErrorTable.rejection(code);
         return Answer.refused(
-                reason == null ? Rejection.UNKNOWN_SERVER_ERROR : reason,
+                reason == null ? ErrorCode.UNKNOWN_SERVER_ERROR : reason,
                 message == null || message.isEmpty()
                         ? what + ": " + Errors.forCode(code).message()
                         : message);
     }
 
-    /** The node did not answer; whether it did what was asked is not known. */
+    /** The node did not respond, so the outcome of the request is unknown. */
     static <T> Answer<T> unreachable(Throwable failure, String what) {
         OwnProcess.endIfOutOfMemory(failure);
         Throwable cause = failure;
-        // One that only wraps another has the other's class in its message.
+        // A plain wrapper exception has the cause's class name in its message.
         while (cause.getCause() != null
                 && (cause instanceof CompletionException
                         || cause.getCause().toString().equals(cause.getMessage()))) {
             cause = cause.getCause();
         }
         if (cause instanceof ApiException known) {
-            // It was not asked at all: a rule has refused it.
+            // The request was never sent, because an access rule rejected it.
             return of(Errors.forException(known).code(), known.getMessage(), what);
         }
         String why = cause.getMessage() == null ? "the connection was closed" : cause.getMessage();
-        return Answer.refused(Rejection.NETWORK_EXCEPTION, what + ": " + why);
+        return Answer.refused(ErrorCode.NETWORK_EXCEPTION, what + ": " + why);
     }
 
     static boolean isError(short code) {

@@ -11,7 +11,7 @@ import io.taffrail.kernel.access.ApiKey;
 import io.taffrail.kernel.access.KeyText;
 import io.taffrail.kernel.access.Origin;
 import io.taffrail.kernel.access.QuotaEntity;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.AccessDescriptions;
 import io.taffrail.protocol.api.AclMessages;
 import io.taffrail.protocol.api.QuotaMessages;
@@ -41,8 +41,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users and rights: descriptions from the metadata that this gateway has, changes as requests to
- * the active controller.
+ * Manages users and permissions. Reads use this gateway's metadata, and changes are sent to the
+ * active controller.
  */
 final class WireAccess implements AccessAdmin {
 
@@ -53,7 +53,7 @@ final class WireAccess implements AccessAdmin {
     private final SecureRandom random = new SecureRandom();
 
     /**
-     * @param rules those that hold on this gateway
+     * @param rules the access rules in effect on this gateway
      */
     WireAccess(NodeRequests requests, Supplier<AccessRules> rules) {
         this.requests = requests;
@@ -62,14 +62,14 @@ final class WireAccess implements AccessAdmin {
         this.rules = rules;
     }
 
-    /** Refuses what has to do with ACLs where there is no authorizer, as every listener does. */
+    /** Rejects ACL requests if there is no authorizer, as every listener does. */
     private <T> CompletableFuture<Answer<T>> withAuthorizer(
             Supplier<CompletableFuture<Answer<T>>> question) {
         return rules.get().settings().areAclsOn()
                 ? question.get()
                 : CompletableFuture.completedFuture(
                         Answer.refused(
-                                Rejection.SECURITY_DISABLED,
+                                ErrorCode.SECURITY_DISABLED,
                                 "no authorizer is configured, so all operations are allowed: set authorizer.class.name"));
     }
 
@@ -194,7 +194,7 @@ final class WireAccess implements AccessAdmin {
                 });
     }
 
-    /** A user who may make a key for a user may see that there is one. */
+    /** A caller who may create a key for a user may also list that user's keys. */
     @Override
     public CompletableFuture<Answer<List<ApiKey>>> keys(@Nullable String user) {
         List<ApiKey> visible = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 
-/** Changes to the cluster, as requests to the active controller. */
+/** Sends cluster changes to the active controller. */
 public final class WireAdmin implements ClusterAdmin {
 
     private static final byte TOPIC_RESOURCE = 2;
@@ -35,7 +35,7 @@ public final class WireAdmin implements ClusterAdmin {
     private final ProducerIdBlock ids;
 
     /**
-     * @param ofGateway asks for producer ids, which are the gateway's own, whichever user writes
+     * @param ofGateway requests producer ids, which belong to the gateway regardless of the user
      */
     WireAdmin(NodeRequests requests, NodeRequests ofGateway, int nodeId, ProducerIdBlock ids) {
         this.controller = new ControllerCalls(requests);

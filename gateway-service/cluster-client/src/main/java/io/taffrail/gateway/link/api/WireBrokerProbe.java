@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.BrokerProbe;
 import io.taffrail.gateway.link.BrokerProbe.Storage;
 import io.taffrail.gateway.link.BrokerSetting;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -38,12 +38,12 @@ import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a broker for its counters, on a connection of its own: a slow produce does not delay it. */
+/** Queries a broker on a separate connection, so that a slow produce request does not delay it. */
 final class WireBrokerProbe implements BrokerProbe {
 
     private static final int LANE = -2;
 
-    // Who follows a record asks many times a second, and looks at the clock.
+    // Tracing a record sends many queries a second, and measures their timing.
     private static final int STANDINGS_LANE = -3;
     private static final int TIMEOUT_MS = 3_000;
 
@@ -173,7 +173,7 @@ final class WireBrokerProbe implements BrokerProbe {
         if (topic == null || partition.partition() >= topic.partitions().size()) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "partition " + partition + " does not exist"));
         }
         int leader = topic.partitions().get(partition.partition()).leader();
@@ -181,7 +181,7 @@ final class WireBrokerProbe implements BrokerProbe {
         if (address == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.LEADER_NOT_AVAILABLE,
+                            ErrorCode.LEADER_NOT_AVAILABLE,
                             partition + " currently has no leader"));
         }
         return requests.send(
@@ -265,7 +265,7 @@ final class WireBrokerProbe implements BrokerProbe {
     private static <T> CompletableFuture<Answer<T>> notRegistered(int brokerId) {
         return CompletableFuture.completedFuture(
                 Answer.refused(
-                        Rejection.BROKER_NOT_AVAILABLE,
+                        ErrorCode.BROKER_NOT_AVAILABLE,
                         "broker " + brokerId + " is not registered"));
     }
 

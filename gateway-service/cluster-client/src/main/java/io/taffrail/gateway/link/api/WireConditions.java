@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ConditionalWriter;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.client.NodeClient;
 import io.taffrail.protocol.client.NodeUnavailable;
 import io.taffrail.protocol.wire.AppendCondition;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** AppendIf to the leaders of partitions. */
+/** Sends AppendIf requests to partition leaders. */
 final class WireConditions implements ConditionalWriter {
 
     private final NodeClient client;
@@ -60,7 +60,7 @@ final class WireConditions implements ConditionalWriter {
             Throwable cause = failure == null ? new IllegalStateException("no response") : failure;
             return isOlder(cause)
                     ? Answer.refused(
-                            Rejection.UNSUPPORTED_VERSION,
+                            ErrorCode.UNSUPPORTED_VERSION,
                             "the leader of "
                                     + partition
                                     + " runs an older version that does not support conditional writes: upgrade that broker")

@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.RecordDeletion;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.client.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTop
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.jspecify.annotations.Nullable;
 
-/** DeleteRecords: one request to each broker that leads some of the partitions. */
+/** Sends one DeleteRecords request to each broker that leads some of the partitions. */
 final class WireDeletions implements RecordDeletion {
 
     private static final int TIMEOUT_MS = 15_000;
@@ -111,7 +111,7 @@ final class WireDeletions implements RecordDeletion {
         return failure != null
                 ? Refusals.unreachable(failure, "the leader of " + partition)
                 : Answer.refused(
-                        Rejection.UNKNOWN_SERVER_ERROR,
+                        ErrorCode.UNKNOWN_SERVER_ERROR,
                         "the leader of " + partition + " returned no result for it");
     }
 }

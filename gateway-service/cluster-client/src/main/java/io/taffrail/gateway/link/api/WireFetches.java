@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.LongPolls.Poll;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
@@ -83,7 +83,7 @@ final class WireFetches {
             poll.result()
                     .complete(
                             Answer.refused(
-                                    Rejection.NETWORK_EXCEPTION, "the gateway is shutting down"));
+                                    ErrorCode.NETWORK_EXCEPTION, "the gateway is shutting down"));
         }
         return poll.result();
     }

@@ -3,7 +3,7 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.GroupDirectory;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.api.Listeners;
 import io.taffrail.protocol.wire.GroupRebalances;
@@ -32,8 +32,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequest
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 
 /**
- * Asks every gateway for its groups, and a group's coordinator for the group: as one of KIP-848
- * first, and if it is none of those as a classic one.
+ * Lists groups at every gateway, and describes a group at its coordinator: first as a KIP-848
+ * group, and otherwise as a classic group.
  */
 final class WireGroupDirectory implements GroupDirectory {
 
@@ -64,7 +64,7 @@ final class WireGroupDirectory implements GroupDirectory {
             // The groups of the missing coordinator would look deleted.
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.COORDINATOR_NOT_AVAILABLE,
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "some groups have no coordinator yet: retry"));
         }
         CompletableFuture<Answer<List<Listed>>> all =
@@ -77,7 +77,7 @@ final class WireGroupDirectory implements GroupDirectory {
         return all;
     }
 
-    /** Half a list would look like a whole one. */
+    /** Fails if either part failed, because a partial list would look complete. */
     private static Answer<List<Listed>> both(Answer<List<Listed>> one, Answer<List<Listed>> other) {
         if (one instanceof Answer.Given<List<Listed>> first
                 && other instanceof Answer.Given<List<Listed>> second) {
@@ -114,7 +114,7 @@ final class WireGroupDirectory implements GroupDirectory {
         if (!coordinators.areNeeded()) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.GROUP_ID_NOT_FOUND, "group " + group + " does not exist"));
+                            ErrorCode.GROUP_ID_NOT_FOUND, "group " + group + " does not exist"));
         }
         return coordinators
                 .administer(

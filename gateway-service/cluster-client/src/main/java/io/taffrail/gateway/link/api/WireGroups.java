@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Committer;
 import io.taffrail.gateway.link.GroupCalls;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -36,8 +36,8 @@ import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Group requests to the gateway that coordinates the group, which may be this one. The first group
- * of a cluster brings the topic of its offsets into being.
+ * Sends group requests to the group's coordinator, which may be this gateway. The first request in
+ * a cluster creates the offsets topic.
  */
 final class WireGroups implements GroupCalls {
 
@@ -86,11 +86,11 @@ final class WireGroups implements GroupCalls {
             for (var topic : response.assignment().topicPartitions()) {
                 TopicImage known = image.topic(Ids.java(topic.topicId()));
                 if (known == null) {
-                    // The coordinator knows of it before this gateway does: ask once more, for
-                    // what is taken as said is not said again.
+                    // The coordinator learned of the topic before this gateway did. Fail so that
+                    // the member retries, because an accepted assignment is not sent again.
                     return Answer.refused(
                             new Rejected(
-                                    Rejection.UNKNOWN_TOPIC_ID,
+                                    ErrorCode.UNKNOWN_TOPIC_ID,
                                     "topic id "
                                             + topic.topicId()
                                             + " is not known to this gateway yet"));

@@ -9,7 +9,9 @@ import io.taffrail.protocol.wire.HistoryResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks the active controller for the history, where heartbeats do not wait for its answer. */
+/**
+ * Queries the active controller for the history, without making heartbeats wait for the response.
+ */
 final class WireHistory implements ClusterHistory {
 
     private static final int TIMEOUT_MS = 10_000;

@@ -2,7 +2,7 @@ package io.taffrail.gateway.link.api;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.KeyedWrites;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.protocol.api.Listeners;
@@ -14,12 +14,13 @@ import io.taffrail.protocol.wire.KeyedWriteResponse;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * KeyedWrite 0, our own. Keys of one partition are written in one transaction after the other, so
- * that they lose nothing by sharing a connection; others do not wait for them.
+ * Sends KeyedWrite requests (version 0, a Taffrail extension). The keys of one partition are
+ * written in consecutive transactions, so sharing a connection costs them nothing, and other
+ * partitions do not wait for them.
  */
 final class WireKeyedWrites implements KeyedWrites {
 
-    /** Far from those of fetches, whose number grows with the subscribers. */
+    /** Far from the fetch lanes, whose number grows with the subscribers. */
     private static final int FIRST_LANE = 2_000_000;
 
     private static final int LANES = 16;
@@ -38,7 +39,7 @@ final class WireKeyedWrites implements KeyedWrites {
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.COORDINATOR_NOT_AVAILABLE,
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE,
                             "gateway "
                                     + gateway
                                     + ", which owns the idempotency key, is unavailable"));

@@ -3,7 +3,7 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionMarkers;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.Endpoint;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -27,13 +27,16 @@ import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMar
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Sends markers to brokers by Kafka's WriteTxnMarkers, and to gateways by our EndOffsets. */
+/**
+ * Sends transaction markers to brokers with Kafka's WriteTxnMarkers, and to gateways with
+ * Taffrail's EndOffsets.
+ */
 public final class WireMarkers implements TransactionMarkers {
 
     private static final int FIRST_LANE = -100;
     private static final int TIMEOUT_MS = 10_000;
 
-    /** Kafka's numbers for the versions of transactions. */
+    /** Kafka's transaction versions. */
     private static final byte WITH_ONE_EPOCH = 1;
 
     private static final byte WITH_AN_EPOCH_EACH = 2;
@@ -45,7 +48,7 @@ public final class WireMarkers implements TransactionMarkers {
     }
 
     @Override
-    public CompletableFuture<Answer<List<Map<TopicPartition, Rejection>>>> write(
+    public CompletableFuture<Answer<List<Map<TopicPartition, ErrorCode>>>> write(
             int nodeId, int slot, List<Marker> markers) {
         return NodeRole.of(nodeId) == NodeRole.GATEWAY
                 ? send(
@@ -69,7 +72,7 @@ public final class WireMarkers implements TransactionMarkers {
         if (endpoint == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.BROKER_NOT_AVAILABLE, "node " + nodeId + " is unavailable"));
+                            ErrorCode.BROKER_NOT_AVAILABLE, "node " + nodeId + " is unavailable"));
         }
         return requests.send(
                         new NodeAddress(endpoint.host(), endpoint.port()),
@@ -102,12 +105,12 @@ public final class WireMarkers implements TransactionMarkers {
         return new EndOffsetsRequest(ended);
     }
 
-    private static List<Map<TopicPartition, Rejection>> refusals(
+    private static List<Map<TopicPartition, ErrorCode>> refusals(
             List<Marker> markers, EndOffsetsResponse response) {
-        List<Map<TopicPartition, Rejection>> all = new ArrayList<>();
+        List<Map<TopicPartition, ErrorCode>> all = new ArrayList<>();
         int at = 0;
         for (Marker marker : markers) {
-            var refused = new HashMap<TopicPartition, Rejection>();
+            var refused = new HashMap<TopicPartition, ErrorCode>();
             for (TopicPartition shard : marker.partitions()) {
                 note(refused, shard, response.errorCodes().get(at++));
             }
@@ -138,10 +141,10 @@ public final class WireMarkers implements TransactionMarkers {
                 .setTopics(new ArrayList<>(topics.values()));
     }
 
-    /** A producer has one marker at a time, so its id tells which one an answer is for. */
-    private static List<Map<TopicPartition, Rejection>> refusals(
+    /** A producer has one marker at a time, so the producer id matches a result to its marker. */
+    private static List<Map<TopicPartition, ErrorCode>> refusals(
             List<Marker> markers, WriteTxnMarkersResponseData response) {
-        Map<Long, Map<TopicPartition, Rejection>> byProducer = new HashMap<>();
+        Map<Long, Map<TopicPartition, ErrorCode>> byProducer = new HashMap<>();
         for (var marker : response.markers()) {
             var refused = byProducer.computeIfAbsent(marker.producerId(), _ -> new HashMap<>());
             for (var topic : marker.topics()) {
@@ -159,8 +162,8 @@ public final class WireMarkers implements TransactionMarkers {
     }
 
     private static void note(
-            Map<TopicPartition, Rejection> refused, TopicPartition partition, short code) {
-        Rejection reason = ErrorTable.rejection(code);
+            Map<TopicPartition, ErrorCode> refused, TopicPartition partition, short code) {
+        ErrorCode reason = ErrorTable.rejection(code);
         if (reason != null) {
             refused.put(partition, reason);
         }

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.client.NodeAddress;
 import io.taffrail.protocol.client.NodeClient;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.jspecify.annotations.Nullable;
 
-/** ListOffsets for many partitions: one request to each broker that leads some of them. */
+/** Sends one ListOffsets request to each broker that leads some of the partitions. */
 final class WireOffsets {
 
     private static final long NONE = -1;
@@ -149,7 +149,7 @@ final class WireOffsets {
         return failure != null
                 ? Refusals.unreachable(failure, "the leader of " + partition)
                 : Answer.refused(
-                        Rejection.UNKNOWN_SERVER_ERROR,
+                        ErrorCode.UNKNOWN_SERVER_ERROR,
                         "the leader of " + partition + " returned no result for it");
     }
 }

@@ -24,7 +24,8 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DescribeProducers and WriteTxnMarkers: open transactions as the leaders of partitions see them.
+ * Lists and aborts open transactions at partition leaders, with DescribeProducers and
+ * WriteTxnMarkers.
  */
 final class WireOpenTransactions {
 
@@ -38,7 +39,7 @@ final class WireOpenTransactions {
         this.leaders = new Leaders(requests::image);
     }
 
-    /** One request to each broker that leads some of them. */
+    /** Sends one request to each broker that leads some of the partitions. */
     CompletableFuture<Map<TopicPartition, Answer<List<Open>>>> in(
             Collection<TopicPartition> partitions) {
         Map<TopicPartition, Answer<List<Open>>> answers = new HashMap<>();

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.ClusterOperations;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.protocol.wire.ValidateOnly;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.jspecify.annotations.Nullable;
 
-/** What operators ask for, as requests to the active controller. */
+/** Sends operator requests to the active controller. */
 public final class WireOperations implements ClusterOperations {
 
     private static final byte PREFERRED = 0;
@@ -82,7 +82,7 @@ public final class WireOperations implements ClusterOperations {
         return CompletableFuture.completedFuture(
                 partitions == null
                         ? Answer.refused(
-                                Rejection.UNSUPPORTED_VERSION,
+                                ErrorCode.UNSUPPORTED_VERSION,
                                 "A plan for all partitions requires %s level %d. List the partitions, or raise the level."
                                         .formatted(RulesLevels.FEATURE, RulesLevels.VALIDATE_ONLY))
                         : Answer.of(
@@ -241,7 +241,7 @@ public final class WireOperations implements ClusterOperations {
         Rejected why =
                 refused instanceof Answer.Refused<Done> said
                         ? said.rejected()
-                        : new Rejected(Rejection.UNKNOWN_SERVER_ERROR, "error " + code);
+                        : new Rejected(ErrorCode.UNKNOWN_SERVER_ERROR, "error " + code);
         return new Outcome(name, why);
     }
 }

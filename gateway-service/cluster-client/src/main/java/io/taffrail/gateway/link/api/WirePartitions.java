@@ -29,9 +29,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Produce, Fetch, ListOffsets and DeleteRecords to the leaders of partitions. Produce requests
- * spread over a few connections by their partition, so that those of one partition keep their
- * order.
+ * Sends Produce, Fetch, ListOffsets and DeleteRecords requests to partition leaders. Produce
+ * requests are spread over a few connections by partition, which preserves their order within a
+ * partition.
  */
 public final class WirePartitions
         implements PartitionWriter, ConditionalWriter, PartitionReader, RecordDeletion {
@@ -40,14 +40,14 @@ public final class WirePartitions
     static final int READ_LANE = PRODUCE_LANES;
 
     /**
-     * A node refuses a request with acks=0 by closing the connection, which must not take with it
-     * what others wait for.
+     * A broker rejects an acks=0 request by closing the connection, which must not fail other
+     * pending requests.
      */
     private static final int UNANSWERED_LANE = READ_LANE + 1;
 
     private static final int FIRST_FETCH_LANE = UNANSWERED_LANE + 1;
 
-    /** What a request may take beyond the time that the node was told to wait. */
+    /** How much longer a request may take than the wait time that it specifies. */
     static final int GRACE_MS = 5_000;
 
     static final int NO_REPLICA = -1;
@@ -100,7 +100,7 @@ public final class WirePartitions
         return conditions.appendIf(partition, batch, condition, timeoutMs);
     }
 
-    /** The batch counts as produced when its last byte was written (acks=0). */
+    /** With acks=0, the batch counts as produced when its last byte is written. */
     private CompletableFuture<Answer<Produced>> produceUnanswered(
             TopicPartition partition, ByteBuffer batch, int timeoutMs) {
         return leaders.of(partition)
@@ -191,7 +191,7 @@ public final class WirePartitions
         return deletions.deleteBefore(firstKept);
     }
 
-    /** The same by other requests: those of a user. */
+    /** Returns a client that deletes records through the given sender, such as a user's. */
     RecordDeletion deletions(NodeRequests requests) {
         return new WireDeletions(requests, leaders);
     }

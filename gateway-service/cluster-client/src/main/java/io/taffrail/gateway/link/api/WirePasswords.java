@@ -3,7 +3,7 @@ package io.taffrail.gateway.link.api;
 import io.taffrail.gateway.link.AccessAdmin.User;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.AccessDescriptions;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -20,14 +20,15 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 
 /**
- * Passwords of users. What leaves this gateway is salted and hashed, as Kafka's own tools send it.
+ * Manages user passwords. They are salted and hashed before they leave this gateway, as in Kafka's
+ * own tools.
  */
 final class WirePasswords {
 
     private static final List<ScramMechanism> MECHANISMS =
             List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
 
-    /** Twice as many as RFC 7677 asks for at least; each costs the user who signs in, too. */
+    /** Twice the minimum of RFC 7677. Each iteration also costs the authenticating client. */
     private static final int ITERATIONS = 8192;
 
     private final NodeRequests requests;
@@ -82,7 +83,7 @@ final class WirePasswords {
         } catch (GeneralSecurityException unusable) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.UNACCEPTABLE_CREDENTIAL,
+                            ErrorCode.UNACCEPTABLE_CREDENTIAL,
                             "the password of " + user + " cannot be hashed: choose another"));
         }
         return send(new AlterUserScramCredentialsRequestData().setUpsertions(upsertions), user);
@@ -100,7 +101,7 @@ final class WirePasswords {
         return deletions.isEmpty()
                 ? CompletableFuture.completedFuture(
                         Answer.refused(
-                                Rejection.RESOURCE_NOT_FOUND, "user " + user + " has no password"))
+                                ErrorCode.RESOURCE_NOT_FOUND, "user " + user + " has no password"))
                 : send(new AlterUserScramCredentialsRequestData().setDeletions(deletions), user);
     }
 

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Backoff;
 import io.taffrail.kernel.runtime.Clock;
@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** QueueCommand: one request to each broker that leads some of the partitions. */
+/** Sends one QueueCommand request to each broker that leads some of the partitions. */
 final class WireQueueLeaders implements QueueLeaders {
 
     static final int TIMEOUT_MS = 15_000;
@@ -81,7 +81,7 @@ final class WireQueueLeaders implements QueueLeaders {
     static boolean isTransient(@Nullable Rejected error) {
         return error != null
                 && error.reason().isRetriable()
-                && error.reason() != Rejection.THROTTLING_QUOTA_EXCEEDED;
+                && error.reason() != ErrorCode.THROTTLING_QUOTA_EXCEEDED;
     }
 
     @Override
@@ -89,7 +89,7 @@ final class WireQueueLeaders implements QueueLeaders {
         QueueResult[] results = new QueueResult[command.items().size()];
         Arrays.fill(
                 results,
-                QueueResult.failed(Rejection.NETWORK_EXCEPTION, "the leader returned no result"));
+                QueueResult.failed(ErrorCode.NETWORK_EXCEPTION, "the leader returned no result"));
         return retried(
                         () -> attempt(command, results),
                         _ ->
@@ -108,7 +108,7 @@ final class WireQueueLeaders implements QueueLeaders {
                 Answer<Leader> leader =
                         topic == null
                                 ? Answer.refused(
-                                        Rejection.UNKNOWN_TOPIC_ID, "the topic was deleted")
+                                        ErrorCode.UNKNOWN_TOPIC_ID, "the topic was deleted")
                                 : leaders.of(
                                         new TopicPartition(
                                                 topic.name(), command.items().get(at).partition()));

@@ -14,7 +14,7 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.Holding;
 import io.taffrail.protocol.wire.QueueCommand;
@@ -38,7 +38,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Fetches from one leader after another. Each leader reports what the worker holds there, and each
- * request states how much room the other leaders leave.
+ * request states how much of the worker's limit remains after the other leaders.
  */
 final class WireQueueSession implements QueueSession {
 
@@ -80,7 +80,7 @@ final class WireQueueSession implements QueueSession {
     private Answer<Received> receive(Wanted wanted) {
         List<Rejected> errors = new ArrayList<>();
         Received received = fetchFromAny(wanted, errors);
-        if (errors.stream().anyMatch(each -> each.reason() == Rejection.GROUP_ID_NOT_FOUND)) {
+        if (errors.stream().anyMatch(each -> each.reason() == ErrorCode.GROUP_ID_NOT_FOUND)) {
             errors.clear();
             onMissing.get().accept(_ -> {}, errors::add);
             if (errors.isEmpty() && received.parts().isEmpty()) {
@@ -148,7 +148,7 @@ final class WireQueueSession implements QueueSession {
         return received;
     }
 
-    /** Sends a fetch in the worker's session, and notes the leader's report. */
+    /** Sends a fetch in the worker's session, and records the leader's report. */
     private Answer<ShareFetchResponseData> exchange(
             QueueAddress address, ShareFetchRequestData request) {
         boolean isOpen = reported.remove(address) != null;
@@ -170,7 +170,7 @@ final class WireQueueSession implements QueueSession {
         return result;
     }
 
-    /** On the connection of the settlements, so that closing the session overtakes none. */
+    /** Uses the same connection as settlements, so that closing the session cannot overtake one. */
     private CompletableFuture<Answer<ShareFetchResponseData>> send(
             QueueAddress address, ShareFetchRequestData request) {
         return address.send(requests, WireQueueLeaders.lane(group, address.topicId()), request);

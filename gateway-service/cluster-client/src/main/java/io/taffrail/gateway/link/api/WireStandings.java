@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.GroupDirectory.Description;
 import io.taffrail.gateway.link.GroupDirectory.Standing;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +22,10 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 
-/** Asks each coordinator about all of its groups at once: three requests, however many they are. */
+/**
+ * Queries each coordinator for all of its groups at once, with three requests regardless of their
+ * number.
+ */
 final class WireStandings {
 
     private final Coordinators coordinators;
@@ -60,7 +63,7 @@ final class WireStandings {
 
     private static <T> Answer<T> unanswered(String group) {
         return Answer.refused(
-                Rejection.COORDINATOR_NOT_AVAILABLE,
+                ErrorCode.COORDINATOR_NOT_AVAILABLE,
                 "no coordinator is available for group " + group + " yet: retry");
     }
 
@@ -165,7 +168,7 @@ final class WireStandings {
                 .thenApply(answer -> forEach(answer, groups));
     }
 
-    /** A node that did not answer has refused each. */
+    /** If the whole request failed, each group gets that error. */
     private static <T> Map<String, Answer<T>> forEach(
             Answer<Map<String, Answer<T>>> answer, List<String> groups) {
         return switch (answer) {

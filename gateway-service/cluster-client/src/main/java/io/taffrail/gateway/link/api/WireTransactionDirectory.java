@@ -4,7 +4,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.Done;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionDirectory;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
@@ -29,12 +29,13 @@ import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ListTransactions to every gateway, DescribeTransactions to the coordinators, and InitProducerId,
- * by which Kafka's own tools abort. {@link WireOpenTransactions} asks the leaders.
+ * Sends ListTransactions to every gateway, DescribeTransactions to the coordinators, and
+ * InitProducerId to abort, as Kafka's own tools do. {@link WireOpenTransactions} queries the
+ * partition leaders.
  */
 final class WireTransactionDirectory implements TransactionDirectory {
 
-    /** Holds for the id until its next producer names another. */
+    /** Applies to the transactional id until its next producer sets another timeout. */
     private static final int TIMEOUT_MS = 60_000;
 
     private static final int LANE = -1;
@@ -68,12 +69,12 @@ final class WireTransactionDirectory implements TransactionDirectory {
         return all;
     }
 
-    /** The topic of their state is made for the first transactional id. */
+    /** The transaction state topic is created for the first transactional id. */
     private boolean isAnyKnown() {
         return requests.image().topic(CoordinatedTopics.TRANSACTION_STATE) != null;
     }
 
-    /** Half a list would look like a whole one. */
+    /** Fails if either part failed, because a partial list would look complete. */
     private static Answer<List<Listed>> both(Answer<List<Listed>> one, Answer<List<Listed>> other) {
         if (one instanceof Answer.Given<List<Listed>>(var first)
                 && other instanceof Answer.Given<List<Listed>>(var second)) {
@@ -98,7 +99,7 @@ final class WireTransactionDirectory implements TransactionDirectory {
                 response -> {
                     if (!response.unknownStateFilters().isEmpty()) {
                         return Answer.refused(
-                                Rejection.INVALID_REQUEST,
+                                ErrorCode.INVALID_REQUEST,
                                 "unknown state " + response.unknownStateFilters());
                     }
                     return Refusals.isError(response.errorCode())
@@ -134,10 +135,10 @@ final class WireTransactionDirectory implements TransactionDirectory {
                 answers.put(
                         id,
                         Answer.refused(
-                                Rejection.TRANSACTIONAL_ID_NOT_FOUND,
+                                ErrorCode.TRANSACTIONAL_ID_NOT_FOUND,
                                 "transactional id " + id + " does not exist"));
             } else if (gateway == null) {
-                answers.put(id, Answer.refused(Rejection.COORDINATOR_NOT_AVAILABLE, silence(id)));
+                answers.put(id, Answer.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, silence(id)));
             } else {
                 byGateway.computeIfAbsent(gateway, _ -> new ArrayList<>()).add(id);
             }

@@ -43,16 +43,16 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Transactions as Kafka's producers have them since KIP-890: InitProducerId, Produce with the
- * transactional id, TxnOffsetCommit and EndTxn. The first transaction of a cluster brings the topic
- * of their state into being.
+ * Runs transactions as Kafka's producers do since KIP-890: InitProducerId, Produce with the
+ * transactional id, TxnOffsetCommit and EndTxn. The first transaction in a cluster creates the
+ * transaction state topic.
  *
- * <p>A node answers the requests of one connection in their order, and one that ends a transaction
- * waits for its markers. So the transactional ids spread over some connections to each node.
+ * <p>A node responds to the requests on a connection in order, and EndTxn waits for its markers, so
+ * transactional ids are spread over several connections to each node.
  */
 final class WireTransactions implements Transactions {
 
-    /** Far from those of fetches, whose number grows with the subscribers. */
+    /** Far from the fetch lanes, whose number grows with the subscribers. */
     private static final int FIRST_LANE = 1_000_000;
 
     private static final int LANES = 8;
@@ -93,7 +93,7 @@ final class WireTransactions implements Transactions {
                                                 response.producerId(), response.producerEpoch())));
     }
 
-    /** In the version that nodes send, which leaves rights to them. */
+    /** Uses the inter-node request version, which leaves authorization to the sender. */
     @Override
     public CompletableFuture<Answer<Done>> add(
             String transactionalId,
@@ -261,7 +261,7 @@ final class WireTransactions implements Transactions {
                 read);
     }
 
-    /** At most one request at a time, since a caller tries again until the topic is there. */
+    /** At most one creation is in flight, because callers retry until the topic exists. */
     private synchronized void createIfAbsent(String topic) {
         if (requests.image().topic(topic) == null && creation.isDone()) {
             creation = new TopicCreation(requests.link()).create(List.of(topic));

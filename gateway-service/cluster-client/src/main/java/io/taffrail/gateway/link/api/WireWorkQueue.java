@@ -15,7 +15,7 @@ import io.taffrail.kernel.config.DeadLetterRights;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -44,7 +44,10 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/** A queue over the wire. It checks the user's permissions as the share group APIs do. */
+/**
+ * A queue accessed over the Kafka protocol. It checks the user's permissions as the share group
+ * APIs do.
+ */
 final class WireWorkQueue implements WorkQueue {
 
     private final NodeRequests requests;
@@ -55,7 +58,7 @@ final class WireWorkQueue implements WorkQueue {
     private final Access user;
 
     /**
-     * @param requests of the gateway itself
+     * @param requests sends requests as the gateway itself
      */
     WireWorkQueue(
             NodeRequests requests,
@@ -79,16 +82,16 @@ final class WireWorkQueue implements WorkQueue {
         MetadataImage image = requests.image();
         if (image.clusterId().isEmpty()) {
             return Answer.refused(
-                    Rejection.NETWORK_EXCEPTION, "this gateway has no cluster metadata yet: retry");
+                    ErrorCode.NETWORK_EXCEPTION, "this gateway has no cluster metadata yet: retry");
         }
         if (!user.allows(onGroup, ResourceKind.GROUP, group)) {
             return Answer.refused(
-                    Rejection.GROUP_AUTHORIZATION_FAILED,
+                    ErrorCode.GROUP_AUTHORIZATION_FAILED,
                     "%s on group %s is required: add an ACL".formatted(onGroup, group));
         }
         if (!user.allows(onTopic, ResourceKind.TOPIC, topicName)) {
             return Answer.refused(
-                    Rejection.TOPIC_AUTHORIZATION_FAILED,
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     "%s on topic %s is required: add an ACL".formatted(onTopic, topicName));
         }
         Rejected unsupported = QueueStateTopic.unsupported(image);
@@ -98,12 +101,12 @@ final class WireWorkQueue implements WorkQueue {
                     Objects.requireNonNullElse(
                             unsupported,
                             new Rejected(
-                                    Rejection.INVALID_GROUP_ID,
+                                    ErrorCode.INVALID_GROUP_ID,
                                     "the group id is empty: specify a group")));
         }
         return topic == null
                 ? Answer.refused(
-                        Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "topic " + topicName + " does not exist: create it first")
                 : Answer.of(topic);
     }
@@ -164,7 +167,7 @@ final class WireWorkQueue implements WorkQueue {
                         QueueCommand.of(group, topic.id(), Action.DESCRIBE, List.of(Item.of(0))))
                 .thenApply(results -> {
                     Rejected error = QueueResult.firstError(results);
-                    return error == null || error.reason() == Rejection.GROUP_ID_NOT_FOUND
+                    return error == null || error.reason() == ErrorCode.GROUP_ID_NOT_FOUND
                             ? Answer.of(error == null)
                             : Answer.refused(error);
                 });
@@ -300,7 +303,7 @@ final class WireWorkQueue implements WorkQueue {
                                     .toList();
                     var invalid =
                             QueueResult.failed(
-                                    Rejection.INVALID_REQUEST,
+                                    ErrorCode.INVALID_REQUEST,
                                     "the receipt is damaged, or is not for group %s on the current topic %s: send it as it was received"
                                             .formatted(group, topicName));
                     return leaders.send(
@@ -334,14 +337,14 @@ final class WireWorkQueue implements WorkQueue {
         String name = ShareConfigs.value(configs, group, ShareConfigs.DEAD_LETTER_TOPIC);
         if (name.isEmpty()) {
             return Answer.refused(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "group %s has no dead-letter topic: set %s"
                             .formatted(group, ShareConfigs.DEAD_LETTER_TOPIC));
         }
         if (!DeadLetterRights.isShared(requests.image(), name)
                 && !user.allows(Operation.READ, ResourceKind.TOPIC, name)) {
             return Answer.refused(
-                    Rejection.TOPIC_AUTHORIZATION_FAILED,
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     "READ on the dead-letter topic of group %s is required: add an ACL"
                             .formatted(group));
         }

@@ -1,6 +1,7 @@
 /**
- * The gateway's ports over the Kafka wire: requests to partition leaders and to the controller.
- * Stateless but for its connections; answers come on a connection's event loop.
+ * Implements the gateway's cluster interfaces with Kafka requests to partition leaders and the
+ * controller. Stateless except for its connections. Responses are delivered on a connection's event
+ * loop.
  */
 @NullMarked
 package io.taffrail.gateway.link.api;

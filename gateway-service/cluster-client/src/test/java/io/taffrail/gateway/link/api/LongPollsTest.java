@@ -8,7 +8,7 @@ import io.taffrail.gateway.link.PartitionReader.Fetched;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.api.Leaders.Leader;
 import io.taffrail.gateway.link.api.LongPolls.Poll;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.api.Ids;
 import io.taffrail.protocol.client.NodeAddress;
@@ -192,7 +192,7 @@ class LongPollsTest implements LongPolls.Port, Clock {
                                 .setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code())));
         assertThat(requests.getLast()).isEqualTo("epoch 0 0@5");
 
-        inFlight.complete(Answer.refused(Rejection.NETWORK_EXCEPTION, "closed"));
+        inFlight.complete(Answer.refused(ErrorCode.NETWORK_EXCEPTION, "closed"));
         assertThat(result(poll)).isEqualTo("NETWORK_EXCEPTION");
     }
 

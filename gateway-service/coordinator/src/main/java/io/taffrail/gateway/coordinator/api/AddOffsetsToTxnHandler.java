@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** AddOffsetsToTxn 0–4: the shard of a group becomes a part of the transaction. */
+/** AddOffsetsToTxn 0–4: adds a group's coordinator partition to the transaction. */
 final class AddOffsetsToTxnHandler implements ApiHandler {
 
     private static final TransactionErrors ERRORS = new TransactionErrors(2, 4);

@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -33,8 +33,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * AddPartitionsToTxn 0–5. Up to 3 clients send it; from 4 on brokers and group coordinators do, for
- * several transactions, and may only ask whether partitions belong to them (KIP-890).
+ * AddPartitionsToTxn 0–5. Clients send versions up to 3. Brokers and group coordinators send 4 and
+ * later, which cover several transactions and can verify partitions without adding them (KIP-890).
  */
 final class AddPartitionsToTxnHandler implements ApiHandler {
 
@@ -95,7 +95,7 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
                         .thenApply(new AddPartitionsToTxnResult()::setTopicResults);
     }
 
-    /** All or none: where one is rejected, Kafka adds none of the others. */
+    /** All or none: as in Kafka, if one partition is rejected, no other is added. */
     CompletableFuture<AddPartitionsToTxnTopicResultCollection> add(
             String transactionalId,
             ProducerIdentity producer,
@@ -135,7 +135,7 @@ final class AddPartitionsToTxnHandler implements ApiHandler {
         return shards.ask(new Verify(transactionalId, producer, partitions(topics)))
                 .thenApply(answer -> {
                     short code = code(answer, version);
-                    short absent = ERRORS.code(Rejection.TRANSACTION_ABORTABLE, version);
+                    short absent = ERRORS.code(ErrorCode.TRANSACTION_ABORTABLE, version);
                     var result = new AddPartitionsToTxnResult();
                     if (!(answer instanceof Answer.Given<Verified>(Verified verified))) {
                         return result.setTopicResults(results(topics, _ -> code));

@@ -15,7 +15,7 @@ import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAs
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupTargetAssignmentMemberValue;
 
-/** What a member is to have, and what it has: values 0 of ConsumerGroup…Assignment…. */
+/** A member's target and current assignments: version 0 of the ConsumerGroup…Assignment… values. */
 final class AssignmentRecords {
 
     private AssignmentRecords() {}

@@ -19,7 +19,9 @@ final class ClassicRecords {
 
     static final short TYPE = 2;
 
-    /** What Kafka 4.3 writes; version 4 only says the same in the flexible encoding. */
+    /**
+     * The version that Kafka 4.3 writes. Version 4 has the same fields in the flexible encoding.
+     */
     private static final short VALUE = 3;
 
     private static final short VALUE_WITH_REBALANCE_TIMEOUT = 1;
@@ -87,7 +89,7 @@ final class ClassicRecords {
                 member.groupInstanceId(),
                 member.clientId(),
                 member.clientHost(),
-                // Before, a member had as long to rejoin as to give a sign of life.
+                // In version 0, the session timeout is also the rebalance timeout.
                 version >= VALUE_WITH_REBALANCE_TIMEOUT
                         ? member.rebalanceTimeout()
                         : member.sessionTimeout(),

@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.group.consumer.DescribeConsumerGroup;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.access.AuthorizedOperations;
@@ -29,7 +29,7 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPa
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** ConsumerGroupDescribe 0–1 (KIP-848; KIP-1099 tells of each member which protocol it speaks). */
+/** ConsumerGroupDescribe 0–1 (KIP-848; KIP-1099 reports each member's protocol). */
 final class ConsumerGroupDescribeHandler implements ApiHandler {
 
     private static final int MEMBER_TYPES_FROM = 1;
@@ -76,7 +76,7 @@ final class ConsumerGroupDescribeHandler implements ApiHandler {
                     refused(
                             groupId,
                             new Rejected(
-                                    Rejection.INVALID_GROUP_ID,
+                                    ErrorCode.INVALID_GROUP_ID,
                                     "the group id is empty: specify a group")));
         }
         return shards.ask(new DescribeConsumerGroup(groupId))
@@ -136,7 +136,7 @@ final class ConsumerGroupDescribeHandler implements ApiHandler {
         return hasTypes ? described.setMemberType(type) : described;
     }
 
-    /** A topic that is gone has no name to tell any more, and is left out. */
+    /** A deleted topic has no name to report, and is omitted. */
     private static Assignment assignment(PartitionSet partitions, MetadataImage topics) {
         List<TopicPartitions> named = new ArrayList<>();
         for (UUID topicId : partitions.topics()) {

@@ -24,7 +24,10 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicP
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
-/** ConsumerGroupHeartbeat 0–1 (KIP-848; version 1 has member ids of the client, and regexes). */
+/**
+ * ConsumerGroupHeartbeat 0–1 (KIP-848; version 1 adds client-generated member ids and regular
+ * expressions).
+ */
 final class ConsumerGroupHeartbeatHandler implements ApiHandler {
 
     private static final int OWN_MEMBER_IDS_FROM = 1;
@@ -61,7 +64,7 @@ final class ConsumerGroupHeartbeatHandler implements ApiHandler {
                 exchange.clientId(),
                 String.valueOf(exchange.peer().getAddress()),
                 exchange.version() >= OWN_MEMBER_IDS_FROM,
-                // Permissions can change before the shard resolves the expression.
+                // Permissions can change before the coordinator resolves the expression.
                 topic -> exchange.access().allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
     }
 

@@ -30,8 +30,8 @@ import org.apache.kafka.coordinator.group.generated.ConsumerGroupTargetAssignmen
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record types of KIP-848: 3 to 8 and 16, all with values of version 0. KIP-1251's epochs of
- * partitions are a tagged field of type 8, and of a log that has none the member's epoch counts.
+ * The record types of KIP-848: 3 to 8 and 16, all with version 0 values. The partition assignment
+ * epochs of KIP-1251 are a tagged field of type 8; if a record has none, the member epoch applies.
  */
 final class ConsumerRecords {
 
@@ -80,7 +80,7 @@ final class ConsumerRecords {
         return MessageUtil.toCoordinatorTypePrefixedByteBuffer(key);
     }
 
-    /** Null is the tombstone of an entry that forgets. */
+    /** Returns null for a tombstone. */
     static @Nullable ByteBuffer value(ConsumerEntry entry) {
         ApiMessage value =
                 switch (entry) {
@@ -103,8 +103,8 @@ final class ConsumerRecords {
     }
 
     /**
-     * @param type one that {@link #has} knows
-     * @param afterType the key behind its type
+     * @param type a type that {@link #has} accepts
+     * @param afterType the key, positioned after its type
      */
     static ConsumerEntry read(short type, ByteBuffer afterType, @Nullable ByteBuffer value) {
         var key = new ByteBufferAccessor(afterType);

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What a coordinator answers on the Kafka wire. */
+/** The Kafka API handlers of the coordinators. */
 public final class CoordinatorHandlers {
 
     private CoordinatorHandlers() {}
@@ -45,10 +45,10 @@ public final class CoordinatorHandlers {
     }
 
     /**
-     * What a coordinator of transactions answers, and groups for them.
-     *
-     * @param partitions asks the coordinators of transactions, which may be other gateways
-     * @param producerIds a new identity for each call
+     * The handlers of the transaction coordinator, and the group coordinator's handlers for
+     * transactions.
+     * @param partitions queries transaction coordinators, which may be other gateways
+     * @param producerIds returns a new identity on each call
      */
     public static List<ApiHandler> ofTransactions(
             TransactionCoordinator transactions,

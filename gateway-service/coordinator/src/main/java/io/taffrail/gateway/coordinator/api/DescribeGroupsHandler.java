@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.group.classic.GroupDescription.Described;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
@@ -23,9 +23,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DescribeGroups 0–6: 3 tells what one may do with the group (KIP-430), 4 names static members
- * (KIP-345), 6 says when there is no such group (KIP-1043); before, such a group is Dead. Groups by
- * other protocols count as none.
+ * DescribeGroups 0–6. Version 3 adds authorized operations (KIP-430), 4 static members (KIP-345),
+ * and 6 an error for an unknown group (KIP-1043), which earlier versions report as Dead. Groups
+ * that use other protocols count as unknown.
  */
 final class DescribeGroupsHandler implements ApiHandler {
 
@@ -67,7 +67,8 @@ final class DescribeGroupsHandler implements ApiHandler {
     }
 
     /**
-     * @param access of a client that wants to know what it may do with the group, or null
+     * @param access the client's permissions if it requested the authorized operations, or else
+     * null
      */
     private CompletableFuture<DescribedGroup> describe(
             String groupId, short version, @Nullable Access access) {
@@ -105,7 +106,7 @@ final class DescribeGroupsHandler implements ApiHandler {
     }
 
     private static DescribedGroup absence(Rejected rejected, short version) {
-        boolean isNone = rejected.reason() == Rejection.GROUP_ID_NOT_FOUND;
+        boolean isNone = rejected.reason() == ErrorCode.GROUP_ID_NOT_FOUND;
         var group = new DescribedGroup().setGroupState(isNone ? DEAD : "");
         if (isNone && version < WITH_NOT_FOUND) {
             return group;

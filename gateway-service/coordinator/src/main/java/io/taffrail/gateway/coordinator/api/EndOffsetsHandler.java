@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
 
-/** EndOffsets 0, our own: a transaction has ended that has committed offsets of groups here. */
+/**
+ * EndOffsets 0, a Taffrail extension: ends a transaction that has committed offsets of groups at
+ * this coordinator.
+ */
 final class EndOffsetsHandler implements ApiHandler {
 
     private final Shards shards;

@@ -11,7 +11,7 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** EndTxn 0–5; from 5 on each end gives the producer a new epoch (KIP-890). */
+/** EndTxn 0–5. From version 5, ending a transaction bumps the producer epoch (KIP-890). */
 final class EndTxnHandler implements ApiHandler {
 
     private static final TransactionErrors ERRORS = new TransactionErrors(2, 4);

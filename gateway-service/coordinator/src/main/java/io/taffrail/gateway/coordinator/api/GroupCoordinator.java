@@ -13,7 +13,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.OwnGroups;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The group coordinator of this gateway: the shards of {@code __consumer_offsets} that it owns. */
+/**
+ * The group coordinator of this gateway, which runs the partitions of {@code __consumer_offsets}
+ * that the gateway owns.
+ */
 public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable {
 
     private static final String TOPIC = CoordinatedTopics.CONSUMER_OFFSETS;
@@ -36,7 +39,8 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
     private volatile int batchBytesMax = Integer.MAX_VALUE;
 
     /**
-     * @param properties settings in Kafka's names that hold here where the cluster has none
+     * @param properties local settings under Kafka's names, which apply unless the cluster
+     * overrides them
      */
     public GroupCoordinator(ShardPorts ports, Map<String, String> properties) {
         this.ports = ports;
@@ -53,7 +57,10 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
                         () -> batchBytesMax);
     }
 
-    /** Takes over what the controller assigned to this gateway, and lets go of the rest. */
+    /**
+     * Loads the partitions that the controller has assigned to this gateway, and unloads the
+     * others.
+     */
     public void follow(MetadataImage image) {
         configs = new EffectiveConfigs(image, ports.nodeId(), properties);
         settings = GroupSettings.of(configs);
@@ -81,7 +88,7 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
         if (topic == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.NOT_COORDINATOR,
+                            ErrorCode.NOT_COORDINATOR,
                             "no groups exist yet: find the coordinator first"));
         }
         runtime.submit(CoordinatorShards.shardOf(groupId, topic.partitions().size()), call);
@@ -102,7 +109,7 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
             return CompletableFuture.completedFuture(
                     List.of(
                             Answer.refused(
-                                    Rejection.COORDINATOR_LOAD_IN_PROGRESS,
+                                    ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
                                     "the gateway is starting: retry")));
         }
         return runtime.owned()
@@ -132,7 +139,7 @@ public final class GroupCoordinator implements Shards, OwnGroups, AutoCloseable 
                 });
     }
 
-    /** Ends its thread; what is asked from then on gets no answer. */
+    /** Stops its thread. Later requests get no response. */
     @Override
     public void close() {
         ports.loop().close();

@@ -11,7 +11,9 @@ import io.taffrail.protocol.wire.GroupRebalancesResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** GroupRebalances 0, our own: how often groups rebalance and why, for the dashboard. */
+/**
+ * GroupRebalances 0, a Taffrail extension: how often groups rebalance and why, for the dashboard.
+ */
 final class GroupRebalancesHandler implements ApiHandler {
 
     private final Shards shards;
@@ -25,7 +27,10 @@ final class GroupRebalancesHandler implements ApiHandler {
         return ApiRange.ours(ApiCatalog.GROUP_REBALANCES);
     }
 
-    /** Leaves out the groups of shards that are being loaded: their causes are lost anyway. */
+    /**
+     * Omits the groups of coordinator partitions that are loading, whose rebalance causes are lost
+     * anyway.
+     */
     @Override
     public void handle(Exchange exchange) {
         shards.askAll(new SurveyRebalances())

@@ -11,9 +11,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of {@code __consumer_offsets} in Kafka's own schemas: a key is its type (int16) and
- * the key message, a value its version (int16) and the value message. Offsets of open transactions
- * have a type of our own. Types of other protocols are left alone.
+ * The records of {@code __consumer_offsets}, in Kafka's schemas: a key is its type (int16) and the
+ * key message, and a value is its version (int16) and the value message. Offsets of open
+ * transactions use a Taffrail-specific type. Types of other protocols are ignored.
  */
 public final class GroupRecords implements EntryCodec<GroupEntry> {
 

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.group.classic.ClassicHeartbeatAnswer;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.errors.ErrorTable;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
@@ -12,7 +12,7 @@ import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Heartbeat 0–4: 3 knows static members (KIP-345). */
+/** Heartbeat 0–4. Version 3 adds static members (KIP-345). */
 final class HeartbeatHandler implements ApiHandler {
 
     private final Shards shards;
@@ -43,7 +43,7 @@ final class HeartbeatHandler implements ApiHandler {
      */
     private static HeartbeatResponseData response(Answer<ClassicHeartbeatAnswer> answer) {
         return answer instanceof Answer.Refused<ClassicHeartbeatAnswer> refused
-                        && refused.rejected().reason() != Rejection.COORDINATOR_LOAD_IN_PROGRESS
+                        && refused.rejected().reason() != ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
                 ? new HeartbeatResponseData()
                         .setErrorCode(ErrorTable.code(refused.rejected().reason()))
                 : new HeartbeatResponseData();

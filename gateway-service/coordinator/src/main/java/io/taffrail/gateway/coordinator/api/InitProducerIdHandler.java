@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.api;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.server.ApiHandler;
 import io.taffrail.protocol.server.ApiRange;
 import io.taffrail.protocol.server.Exchange;
@@ -15,8 +15,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * InitProducerId 0–5 (KIP-98, KIP-360): a new identity for an idempotent producer, or the next one
- * of a transactional id, which fences the producer that had it.
+ * InitProducerId 0–5 (KIP-98, KIP-360): returns a new identity for an idempotent producer, or the
+ * next identity of a transactional id, which fences its previous producer.
  */
 final class InitProducerIdHandler implements ApiHandler {
 
@@ -77,8 +77,10 @@ final class InitProducerIdHandler implements ApiHandler {
                         AbortTarget.of(request)));
     }
 
-    /** A producer without a transactional id asks again only for what Kafka says then. */
-    private static short code(InitProducerIdRequestData request, Rejection reason, short version) {
+    /**
+     * A producer without a transactional id retries only the error that Kafka returns in this case.
+     */
+    private static short code(InitProducerIdRequestData request, ErrorCode reason, short version) {
         return request.transactionalId() == null
                 ? Errors.COORDINATOR_LOAD_IN_PROGRESS.code()
                 : ERRORS.code(reason, version);

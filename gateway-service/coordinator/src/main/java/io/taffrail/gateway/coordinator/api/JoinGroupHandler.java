@@ -17,9 +17,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * JoinGroup 0–9: 1 has a rebalance timeout (KIP-62), 4 is told its member id first (KIP-394), 5
- * knows static members (KIP-345), 7 learns the protocol type (KIP-559), 8 says why (KIP-800), 9 can
- * be told to leave the assignment as it is (KIP-814).
+ * JoinGroup 0–9. Version 1 adds the rebalance timeout (KIP-62), 4 requires a member id first
+ * (KIP-394), 5 adds static members (KIP-345), 7 returns the protocol type (KIP-559), 8 adds a
+ * reason (KIP-800), and 9 lets the leader skip the assignment (KIP-814).
  */
 final class JoinGroupHandler implements ApiHandler {
 

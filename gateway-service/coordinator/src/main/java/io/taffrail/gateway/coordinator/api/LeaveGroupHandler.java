@@ -16,8 +16,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * LeaveGroup 0–5: 3 can name many, and static members by their instance id alone (KIP-345); 5 says
- * why (KIP-800).
+ * LeaveGroup 0–5. Version 3 can remove many members, and static members by instance id alone
+ * (KIP-345). Version 5 adds a reason (KIP-800).
  */
 final class LeaveGroupHandler implements ApiHandler {
 

@@ -14,7 +14,10 @@ import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** ListGroups 0–5 (KIP-518 states, KIP-848 types): the groups of the shards that are here. */
+/**
+ * ListGroups 0–5 (KIP-518 states, KIP-848 types): the groups in this gateway's coordinator
+ * partitions.
+ */
 final class ListGroupsHandler implements ApiHandler {
 
     private final Shards shards;
@@ -41,7 +44,7 @@ final class ListGroupsHandler implements ApiHandler {
         for (Answer<List<Listed>> answer : answers) {
             switch (answer) {
                 case Answer.Refused<List<Listed>> refused -> {
-                    // Half a list would look like a whole one.
+                    // A partial list would look complete.
                     return new ListGroupsResponseData()
                             .setErrorCode(ErrorTable.code(refused.rejected().reason()));
                 }

@@ -23,8 +23,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ListTransactions 0–2 (KIP-664, KIP-994 by duration, KIP-1152 by pattern): those of the shards
- * that are here.
+ * ListTransactions 0–2 (KIP-664, KIP-994 by duration, KIP-1152 by pattern): the transactions in
+ * this gateway's coordinator partitions.
  */
 final class ListTransactionsHandler implements ApiHandler {
 
@@ -74,7 +74,7 @@ final class ListTransactionsHandler implements ApiHandler {
         for (Answer<List<Transaction>> answer : answers) {
             switch (answer) {
                 case Answer.Refused<List<Transaction>> refused -> {
-                    // Half a list would look like a whole one.
+                    // A partial list would look complete.
                     return new ListTransactionsResponseData()
                             .setErrorCode(ErrorTable.code(refused.rejected().reason()));
                 }

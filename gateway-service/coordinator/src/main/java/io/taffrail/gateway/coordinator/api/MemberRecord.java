@@ -11,7 +11,7 @@ import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataV
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataValue.ClassicProtocol;
 import org.jspecify.annotations.Nullable;
 
-/** ConsumerGroupMemberMetadataValue 0: who a member is, and what it wants. */
+/** ConsumerGroupMemberMetadataValue 0: a member's identity and subscription. */
 final class MemberRecord {
 
     private MemberRecord() {}
@@ -26,7 +26,7 @@ final class MemberRecord {
                 .setSubscribedTopicRegex(member.topicRegex())
                 .setRebalanceTimeoutMs(member.rebalanceTimeoutMs())
                 .setServerAssignor(member.assignor())
-                // The default is an empty one, which would make it a member of the classic kind.
+                // The default is empty metadata, which would mark it as a classic member.
                 .setClassicMemberMetadata(write(member.classic()));
     }
 
@@ -57,7 +57,7 @@ final class MemberRecord {
                 read(value.classicMemberMetadata()));
     }
 
-    /** One that offers nothing stands for a member of a version that did not know the field. */
+    /** Metadata without protocols was written by a version that did not know the field. */
     private static @Nullable ClassicMemberState read(@Nullable ClassicMemberMetadata classic) {
         return classic == null || classic.supportedProtocols().isEmpty()
                 ? null

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for the identity of a producer, and brings a new producer id along when the coordinator has
- * to have one. That is rare, so that none is taken before.
+ * Requests a producer's identity from its coordinator, and retries with a new producer id if the
+ * coordinator needs one. That is rare, so no id is allocated in advance.
  */
 public final class NewProducerIds {
 
@@ -19,7 +19,7 @@ public final class NewProducerIds {
     private final Supplier<CompletableFuture<Answer<ProducerIdentity>>> free;
 
     /**
-     * @param free a new identity for each call
+     * @param free returns a new identity on each call
      */
     public NewProducerIds(
             TransactionShards shards, Supplier<CompletableFuture<Answer<ProducerIdentity>>> free) {
@@ -27,13 +27,13 @@ public final class NewProducerIds {
         this.free = free;
     }
 
-    /** One that has no transactional id. */
+    /** An identity for a producer without a transactional id. */
     CompletableFuture<Answer<ProducerIdentity>> next() {
         return free.get();
     }
 
     /**
-     * @param request makes the request, with a new producer id or with null
+     * @param request creates the request from a new producer id, or from null
      */
     public CompletableFuture<Answer<ProducerIdentity>> ask(
             Function<@Nullable Long, TransactionRequest<Identified>> request) {

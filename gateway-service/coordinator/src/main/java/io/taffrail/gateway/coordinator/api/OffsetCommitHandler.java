@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Ids;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * OffsetCommit 2–10 (KIP-211 retention, KIP-320 leader epochs, KIP-345 instances, KIP-848 member
- * epochs, version 10 topic ids). A topic that does not exist is refused by itself.
+ * epochs, version 10 topic ids). An unknown topic is rejected without affecting the others.
  */
 final class OffsetCommitHandler implements ApiHandler {
 
@@ -87,8 +87,8 @@ final class OffsetCommitHandler implements ApiHandler {
                 .thenAccept(answer -> {
                     fill(places, answer);
                     if (isOfAnother(answer)) {
-                        // What else is under way here may be overtaken by what comes by a new
-                        // connection; see Stint.
+                        // Other requests in flight on this connection may be overtaken by those on
+                        // a new one; see OwnershipPeriod.
                         exchange.respondLast(response);
                     } else {
                         exchange.respond(response);
@@ -98,13 +98,13 @@ final class OffsetCommitHandler implements ApiHandler {
 
     private static boolean isOfAnother(Answer<Results> answer) {
         return answer instanceof Answer.Refused<Results> refused
-                && refused.rejected().reason() == Rejection.NOT_COORDINATOR;
+                && refused.rejected().reason() == ErrorCode.NOT_COORDINATOR;
     }
 
-    private static Rejection absence(@Nullable TopicImage known, boolean byId) {
+    private static ErrorCode absence(@Nullable TopicImage known, boolean byId) {
         return known == null && byId
-                ? Rejection.UNKNOWN_TOPIC_ID
-                : Rejection.UNKNOWN_TOPIC_OR_PARTITION;
+                ? ErrorCode.UNKNOWN_TOPIC_ID
+                : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     private static Offset offset(TopicImage topic, OffsetCommitRequestPartition partition) {
@@ -125,8 +125,8 @@ final class OffsetCommitHandler implements ApiHandler {
                 request.generationIdOrMemberEpoch(),
                 request.retentionTimeMs(),
                 version >= GROUP_ID_NOT_FOUND_FROM
-                        ? Rejection.GROUP_ID_NOT_FOUND
-                        : Rejection.ILLEGAL_GENERATION,
+                        ? ErrorCode.GROUP_ID_NOT_FOUND
+                        : ErrorCode.ILLEGAL_GENERATION,
                 offsets);
     }
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * OffsetFetch 1–10 (KIP-320 leader epochs, KIP-447 stable offsets, KIP-709 many groups from version
- * 8, KIP-848 member epochs, version 10 topic ids). One answer for each group.
+ * 8, KIP-848 member epochs, version 10 topic ids). Each group has its own result.
  */
 final class OffsetFetchHandler implements ApiHandler {
 
@@ -74,7 +74,7 @@ final class OffsetFetchHandler implements ApiHandler {
                 });
     }
 
-    /** The group of a version that knows one, in the shape of those that know many. */
+    /** Converts a single-group request to the format of the multi-group versions. */
     private static OffsetFetchRequestGroup only(OffsetFetchRequestData request) {
         return new OffsetFetchRequestGroup()
                 .setGroupId(request.groupId())
@@ -116,7 +116,10 @@ final class OffsetFetchHandler implements ApiHandler {
                 });
     }
 
-    /** Makes room for each partition that was asked for, and names those that exist. */
+    /**
+     * Adds a response entry for each requested partition, and returns the partitions whose topic
+     * name is known.
+     */
     private List<TopicPartition> place(
             List<OffsetFetchRequestTopics> topics,
             boolean byId,
@@ -176,7 +179,7 @@ final class OffsetFetchHandler implements ApiHandler {
     }
 
     /**
-     * @param isStable whether an offset that an open transaction may change is not to be told
+     * @param isStable whether to withhold an offset that an open transaction may change
      */
     private static void fill(
             @Nullable OffsetFetchResponsePartitions place, Found found, boolean isStable) {
@@ -190,7 +193,7 @@ final class OffsetFetchHandler implements ApiHandler {
         }
     }
 
-    /** The answer in the shape of the versions that know one group. */
+    /** Converts the result to the format of the single-group versions. */
     private static OffsetFetchResponseData single(
             OffsetFetchResponseGroup group, OffsetFetchRequestGroup asked, Exchange exchange) {
         var response = new OffsetFetchResponseData();

@@ -12,13 +12,13 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.jspecify.annotations.Nullable;
 
-/** OffsetCommitKey (types 0 and 1, which are alike) and OffsetCommitValue 0–4. */
+/** OffsetCommitKey (types 0 and 1, which are identical) and OffsetCommitValue 0–4. */
 final class OffsetRecords {
 
     static final short OLD_TYPE = 0;
     static final short TYPE = 1;
 
-    /** The last version without a field that only older releases knew. */
+    /** The version for an offset that has neither an expiry time nor a topic id. */
     private static final short VALUE = 3;
 
     private static final short VALUE_WITH_EXPIRY = 1;

@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offsets of open transactions, which Kafka keeps otherwise (docs/formats/consumer-offsets.md). The
- * type is one that Kafka does not use.
+ * Records for the offsets of open transactions, which Kafka stores differently
+ * (docs/formats/consumer-offsets.md). Kafka does not use this record type.
  */
 final class OpenOffsetRecords {
 
@@ -48,7 +48,7 @@ final class OpenOffsetRecords {
     }
 
     /**
-     * @param key behind its type
+     * @param key positioned after its type
      */
     static @Nullable OffsetOpened read(ByteBuffer key, @Nullable ByteBuffer value) {
         var fields = new FieldReader(key);

@@ -9,7 +9,7 @@ import io.taffrail.gateway.coordinator.group.GroupType;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
 import io.taffrail.gateway.link.QueueLeaders;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has new partition leaders load the queues of this coordinator's groups. A leader does not know
- * its queues, so one without workers would report no metrics and write no pending dead letters.
+ * Makes new partition leaders load the queues of this coordinator's groups. A leader does not know
+ * its queues, so a queue without workers would report no metrics and write no pending dead letters.
  */
 public final class QueueLoader {
 
@@ -105,7 +105,7 @@ public final class QueueLoader {
                                 .allMatch(each ->
                                         each.error() == null
                                                 || each.hasFailedWith(
-                                                        Rejection.GROUP_ID_NOT_FOUND)));
+                                                        ErrorCode.GROUP_ID_NOT_FOUND)));
     }
 
     /** Whether the step succeeded for every item. */

@@ -5,22 +5,21 @@ import io.taffrail.gateway.link.Answer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The way from a handler to the groups. */
+/** Routes handlers' requests to the group coordinator's partitions. */
 public interface Shards {
 
-    /** Asks the shard that the group belongs to. Never fails by exception. */
+    /** Submits a request to the group's coordinator partition. Never completes exceptionally. */
     <R> CompletableFuture<Answer<R>> ask(GroupRequest<R> request);
 
     /**
-     * Asks it something that must not be taken after what was sent later.
-     *
-     * @param sentAfterNs a moment of the monotonic clock before which it was not sent
+     * Submits a request that must not be processed after one that was sent later.
+     * @param sentAfterNs the earliest time at which it can have been sent, on the monotonic clock
      */
     <R> CompletableFuture<Answer<R>> askInOrder(GroupRequest<R> request, long sentAfterNs);
 
-    /** Asks that shard, if it is here. */
+    /** Submits a request to that coordinator partition, if this gateway owns it. */
     <R> CompletableFuture<Answer<R>> askShard(int shard, GroupRequest<R> request);
 
-    /** Asks every shard that this gateway owns. */
+    /** Submits a request to every coordinator partition that this gateway owns. */
     <R> CompletableFuture<List<Answer<R>>> askAll(GroupRequest<R> request);
 }

@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.QueueLeaders;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.wire.QueueCommand;
 import io.taffrail.protocol.wire.QueueCommand.Action;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** Sends a command for a topic that may not exist, or for some partitions that do not. */
+/** Sends a queue command, and returns errors for a topic or partitions that do not exist. */
 final class ShareCommands {
 
     private ShareCommands() {}
@@ -43,7 +43,7 @@ final class ShareCommands {
                                                 exists.test(item)
                                                         ? next.next()
                                                         : QueueResult.failed(
-                                                                Rejection
+                                                                ErrorCode
                                                                         .UNKNOWN_TOPIC_OR_PARTITION,
                                                                 "topic "
                                                                         + found.name()

@@ -7,7 +7,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.protocol.access.AuthorizedOperations;
 import io.taffrail.protocol.api.Ids;
@@ -67,7 +67,7 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
         exchange.noteLack();
         return CompletableFuture.completedFuture(
                 Answer.refused(
-                        Rejection.GROUP_AUTHORIZATION_FAILED,
+                        ErrorCode.GROUP_AUTHORIZATION_FAILED,
                         "DESCRIBE on group " + groupId + " is required: add an ACL"));
     }
 
@@ -160,7 +160,7 @@ record ShareGroupHandlers(Shards shards, Supplier<MetadataImage> image) {
                                 access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic))
                 ? Answer.of(group)
                 : Answer.refused(
-                        Rejection.TOPIC_AUTHORIZATION_FAILED,
+                        ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                         "the group consumes topics that you are not authorized to describe");
     }
 

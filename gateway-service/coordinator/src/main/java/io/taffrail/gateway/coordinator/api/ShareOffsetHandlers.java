@@ -13,7 +13,7 @@ import io.taffrail.gateway.link.QueueLeaders;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.protocol.api.Ids;
@@ -68,13 +68,13 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
     private Answer<TopicImage> topic(Exchange exchange, Operation operation, String name) {
         if (!exchange.access().allows(operation, ResourceKind.TOPIC, name)) {
             return Answer.refused(
-                    Rejection.TOPIC_AUTHORIZATION_FAILED,
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     operation + " on topic " + name + " is required: add an ACL");
         }
         TopicImage topic = image.get().topic(name);
         return topic == null
                 ? Answer.refused(
-                        Rejection.UNKNOWN_TOPIC_OR_PARTITION, "topic " + name + " does not exist")
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + name + " does not exist")
                 : Answer.of(topic);
     }
 
@@ -99,7 +99,7 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
                 .describe(exchange, asked.groupId())
                 .thenCompose(answer -> {
                     if (answer instanceof Answer.Refused<?>(Rejected why)
-                            && why.reason() != Rejection.GROUP_ID_NOT_FOUND) {
+                            && why.reason() != ErrorCode.GROUP_ID_NOT_FOUND) {
                         return completedFuture(
                                 response.setErrorCode(ErrorTable.code(why.reason()))
                                         .setErrorMessage(why.message()));
@@ -159,7 +159,7 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
                                     .setLeaderEpoch(counts.leaderEpoch())
                                     .setLag(counts.lag());
                         } else if (error != null
-                                && error.reason() != Rejection.GROUP_ID_NOT_FOUND
+                                && error.reason() != ErrorCode.GROUP_ID_NOT_FOUND
                                 && !error.reason().isUnknownTopic()) {
 
                             partition
@@ -282,7 +282,8 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
         }
         List<Item> all = Topic.of(topic).numbers().stream().map(Item::of).toList();
         var forget = new ShareRequest.Forget(group, Set.of(topic.id()));
-        // While partition 0 has state, a missing partition is taken for an added one and recreated.
+        // While partition 0 has state, a missing partition is treated as an added one and
+        // recreated.
         return deleteState(group, topic, all.subList(0, 1))
                 .thenCompose(first ->
                         first.thenRequest(
@@ -297,17 +298,17 @@ record ShareOffsetHandlers(Shards shards, Supplier<MetadataImage> image, QueueLe
                     Rejected error = QueueResult.firstError(results);
                     return error == null
                             ? Answer.of(topic)
-                            : Answer.refused(Rejection.COORDINATOR_NOT_AVAILABLE, error.message());
+                            : Answer.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, error.message());
                 });
     }
 
-    /** Deletes a group of any kind; a share group's progress goes first. */
+    /** Deletes a group of any type. A share group's progress is deleted first. */
     CompletableFuture<Answer<DirectoryRequest.Deleted>> deleteGroup(String groupId) {
         var request = new DirectoryRequest.DeleteGroup(groupId);
         return shards.ask(request)
                 .thenCompose(first ->
                         first instanceof Answer.Refused<?>(Rejected why)
-                                        && why.reason() == Rejection.GROUP_SUBSCRIBED_TO_TOPIC
+                                        && why.reason() == ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC
                                 ? deleteProgress(groupId)
                                         .thenCompose(
                                                 done -> done.thenRequest(_ -> shards.ask(request)))

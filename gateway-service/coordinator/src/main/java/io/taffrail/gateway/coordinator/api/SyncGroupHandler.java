@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * SyncGroup 0–5: 3 knows static members (KIP-345), 5 must say which protocol it believes in
+ * SyncGroup 0–5. Version 3 adds static members (KIP-345), and 5 requires the protocol type and name
  * (KIP-559).
  */
 final class SyncGroupHandler implements ApiHandler {

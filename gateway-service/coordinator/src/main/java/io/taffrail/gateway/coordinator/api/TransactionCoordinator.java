@@ -15,7 +15,7 @@ import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TransactionMarkers;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TopicConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The transaction coordinator of this gateway: the shards of {@code __transaction_state} that it
- * owns.
+ * The transaction coordinator of this gateway, which runs the partitions of {@code
+ * __transaction_state} that the gateway owns.
  */
 public final class TransactionCoordinator implements TransactionShards, AutoCloseable {
 
@@ -40,7 +40,8 @@ public final class TransactionCoordinator implements TransactionShards, AutoClos
     private volatile int batchBytesMax = Integer.MAX_VALUE;
 
     /**
-     * @param properties settings in Kafka's names that hold here where the cluster has none
+     * @param properties local settings under Kafka's names, which apply unless the cluster
+     * overrides them
      */
     public TransactionCoordinator(
             ShardPorts ports, TransactionMarkers markers, Map<String, String> properties) {
@@ -56,7 +57,10 @@ public final class TransactionCoordinator implements TransactionShards, AutoClos
                         new MarkerDelivery(ports, markers, this::tellOfMarkers));
     }
 
-    /** Takes over what the controller assigned to this gateway, and lets go of the rest. */
+    /**
+     * Loads the partitions that the controller has assigned to this gateway, and unloads the
+     * others.
+     */
     public void follow(MetadataImage image) {
         var configs = new EffectiveConfigs(image, ports.nodeId(), properties);
         settings = TransactionSettings.of(configs);
@@ -77,7 +81,7 @@ public final class TransactionCoordinator implements TransactionShards, AutoClos
         if (topic == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.NOT_COORDINATOR,
+                            ErrorCode.NOT_COORDINATOR,
                             "no transactions exist yet: find the coordinator first"));
         }
         var answer = new CompletableFuture<Answer<R>>();
@@ -102,7 +106,7 @@ public final class TransactionCoordinator implements TransactionShards, AutoClos
                 });
     }
 
-    /** Ends its thread; what is asked from then on gets no answer. */
+    /** Stops its thread. Later requests get no response. */
     @Override
     public void close() {
         ports.loop().close();

@@ -20,15 +20,15 @@ import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue.Pa
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of {@code __transaction_state} in Kafka's own schemas: TransactionLogKey (type 0) and
- * TransactionLogValue 0–1. Types of other records are left alone.
+ * The records of {@code __transaction_state}, in Kafka's schemas: TransactionLogKey (type 0) and
+ * TransactionLogValue 0–1. Other record types are ignored.
  */
 public final class TransactionRecords implements EntryCodec<TransactionWritten> {
 
     private static final short TYPE = 0;
     private static final short VALUE = 1;
 
-    /** Kafka's numbers for the versions of transactions. */
+    /** Kafka's transaction versions. */
     private static final short WITH_AN_EPOCH_EACH = 2;
 
     private static final short WITH_ONE_EPOCH = 0;

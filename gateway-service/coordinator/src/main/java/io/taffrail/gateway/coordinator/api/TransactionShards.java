@@ -5,12 +5,15 @@ import io.taffrail.gateway.link.Answer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The way from a handler to the transactions. */
+/** Routes handlers' requests to the transaction coordinator's partitions. */
 public interface TransactionShards {
 
-    /** Asks the shard that the transactional id belongs to. Never fails by exception. */
+    /**
+     * Submits a request to the transactional id's coordinator partition. Never completes
+     * exceptionally.
+     */
     <R> CompletableFuture<Answer<R>> ask(TransactionRequest<R> request);
 
-    /** Asks every shard that this gateway owns. */
+    /** Submits a request to every coordinator partition that this gateway owns. */
     <R> CompletableFuture<List<Answer<R>>> askAll(TransactionRequest<R> request);
 }

@@ -7,15 +7,16 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.CommitInTrans
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.api.TransactionPartitions.Claim;
 import io.taffrail.protocol.api.TransactionPartitions.Verification;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Commits offsets as parts of transactions. The group's shard hears of it before the transaction's
- * coordinator is asked, so that it knows of an end that comes in between.
+ * Commits offsets as part of a transaction. The commit is announced to the group's coordinator
+ * partition before the transaction coordinator verifies it, so that the partition detects a
+ * transaction that ends in between.
  */
 public final class TransactionalCommits {
 
@@ -23,7 +24,7 @@ public final class TransactionalCommits {
     private final Function<Claim, CompletableFuture<Verification>> coordinators;
 
     /**
-     * @param coordinators says why a shard is not a part of a transaction, or nothing when it is
+     * @param coordinators verifies that a coordinator partition is part of a transaction
      */
     public TransactionalCommits(
             Shards shards, Function<Claim, CompletableFuture<Verification>> coordinators) {
@@ -32,7 +33,7 @@ public final class TransactionalCommits {
     }
 
     /**
-     * @param claim of the group's shard
+     * @param claim names the group's coordinator partition
      */
     public CompletableFuture<Answer<Results>> commit(Commit commit, Claim claim) {
         return shards.ask(new Announce(commit.groupId(), claim.producerId()))
@@ -60,11 +61,14 @@ public final class TransactionalCommits {
                                                 announcement)));
     }
 
-    /** That the transaction has another coordinator must not send the client to another group's. */
+    /**
+     * An error about the transaction's coordinator must not make the client look for another group
+     * coordinator.
+     */
     private static Rejected ofAnother(Rejected why) {
-        return why.reason() == Rejection.NOT_COORDINATOR
-                        || why.reason() == Rejection.COORDINATOR_NOT_AVAILABLE
-                ? new Rejected(Rejection.COORDINATOR_LOAD_IN_PROGRESS, why.message())
+        return why.reason() == ErrorCode.NOT_COORDINATOR
+                        || why.reason() == ErrorCode.COORDINATOR_NOT_AVAILABLE
+                ? new Rejected(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, why.message())
                 : why;
     }
 

@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -30,8 +30,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * TxnOffsetCommit 0–5 (KIP-98, KIP-447 members, KIP-890). The transaction's coordinator is asked
- * first; from version 5 on that makes the group's shard a part of the transaction.
+ * TxnOffsetCommit 0–5 (KIP-98, KIP-447 members, KIP-890). The commit is first verified with the
+ * transaction coordinator; from version 5, that adds the group's coordinator partition to the
+ * transaction.
  */
 final class TxnOffsetCommitHandler implements ApiHandler {
 
@@ -41,7 +42,7 @@ final class TxnOffsetCommitHandler implements ApiHandler {
 
     private static final Answer<Results> NO_GROUPS =
             Answer.refused(
-                    Rejection.NOT_COORDINATOR, "no groups exist yet: find the coordinator first");
+                    ErrorCode.NOT_COORDINATOR, "no groups exist yet: find the coordinator first");
 
     private final TransactionalCommits commits;
     private final Supplier<MetadataImage> image;
@@ -121,7 +122,7 @@ final class TxnOffsetCommitHandler implements ApiHandler {
                 request.groupInstanceId(),
                 request.generationId(),
                 NO_RETENTION,
-                Rejection.ILLEGAL_GENERATION,
+                ErrorCode.ILLEGAL_GENERATION,
                 offsets);
     }
 
@@ -139,14 +140,14 @@ final class TxnOffsetCommitHandler implements ApiHandler {
         }
     }
 
-    /** What may pass gets the one code upon which every client sends the same again. */
-    private static Rejection asKnown(Rejection reason, short version) {
+    /** Maps transient errors to the one code that every client retries. */
+    private static ErrorCode asKnown(ErrorCode reason, short version) {
         return switch (reason) {
             case CONCURRENT_TRANSACTIONS, NETWORK_EXCEPTION ->
-                    Rejection.COORDINATOR_LOAD_IN_PROGRESS;
-            case PRODUCER_FENCED -> Rejection.INVALID_PRODUCER_EPOCH;
+                    ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+            case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
             case TRANSACTION_ABORTABLE ->
-                    version >= ABORTABLE_FROM ? reason : Rejection.INVALID_TXN_STATE;
+                    version >= ABORTABLE_FROM ? reason : ErrorCode.INVALID_TXN_STATE;
             default -> reason;
         };
     }

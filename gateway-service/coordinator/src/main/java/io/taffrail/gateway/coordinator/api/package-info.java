@@ -1,4 +1,7 @@
-/** Coordinators on the Kafka wire: a handler for each API, and the schemas of the log's records. */
+/**
+ * The Kafka protocol layer of the coordinators: a handler for each API, and the schemas of the log
+ * records.
+ */
 @NullMarked
 package io.taffrail.gateway.coordinator.api;
 

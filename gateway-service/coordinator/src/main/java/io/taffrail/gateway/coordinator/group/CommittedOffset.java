@@ -5,13 +5,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A committed position.
- *
- * @param offset of the next record to read
- * @param leaderEpoch of the last record that was read, or -1
- * @param metadata the client's own note, never null
+ * @param offset the offset of the next record to read
+ * @param leaderEpoch the leader epoch of the last record that was read, or -1
+ * @param metadata the client's offset metadata, never null
  * @param commitTimestampMs when it was committed
- * @param expireTimestampMs when it ends by the client's own wish (versions up to 4), or -1
- * @param topicId of the topic it was committed for (KIP-848), or null when that is not known
+ * @param expireTimestampMs the expiry time that the client requested (versions up to 4), or -1
+ * @param topicId the id of the topic that it was committed for (KIP-848), or null if unknown
  */
 public record CommittedOffset(
         long offset,

@@ -6,14 +6,13 @@ import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.GroupConfigs.Bounds;
 
 /**
- * How members of a consumer group show that they live (KIP-848: the coordinator says, not they).
- *
- * @param sessionTimeoutMs after so long without a heartbeat a member is gone
- * @param heartbeatIntervalMs how often they are told to send one
+ * The heartbeat settings of a consumer group, which the coordinator determines (KIP-848).
+ * @param sessionTimeoutMs how long a member may go without a heartbeat before it is removed
+ * @param heartbeatIntervalMs the interval that members are instructed to use
  */
 public record ConsumerTimes(int sessionTimeoutMs, int heartbeatIntervalMs) {
 
-    /** Those of a group that has settings of its own, between the broker's bounds. */
+    /** The values for a group with its own settings, clamped to the broker's limits. */
     static ConsumerTimes of(String groupId, EffectiveConfigs configs) {
         return new ConsumerTimes(
                 value(groupId, GroupConfigs.SESSION_TIMEOUT, configs),

@@ -4,10 +4,10 @@ import io.taffrail.gateway.link.OwnGroups.OwnGroup;
 import io.taffrail.protocol.wire.GroupRebalances;
 import java.util.List;
 
-/** What can be asked of the groups as such, whatever their protocol. */
+/** Requests that apply to groups of any protocol. */
 public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
 
-    /** All groups of a shard. */
+    /** Lists all groups of a coordinator partition. */
     record ListGroups() implements DirectoryRequest<List<Listed>> {
         @Override
         public String groupId() {
@@ -17,12 +17,11 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
 
     /**
      * A group in a list.
-     *
-     * @param state in Kafka's words
+     * @param state Kafka's state name
      */
     record Listed(String groupId, String protocolType, String state, GroupType type) {}
 
-    /** All groups of a shard, and where they stand. */
+    /** Returns the status of all groups of a coordinator partition. */
     record SurveyGroups() implements DirectoryRequest<List<OwnGroup>> {
         @Override
         public String groupId() {
@@ -30,7 +29,9 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
         }
     }
 
-    /** The groups of a shard that have rebalanced in the last 20 minutes. */
+    /**
+     * Returns the groups of a coordinator partition that have rebalanced in the last 20 minutes.
+     */
     record SurveyRebalances() implements DirectoryRequest<List<GroupRebalances>> {
         @Override
         public String groupId() {
@@ -38,9 +39,9 @@ public sealed interface DirectoryRequest<R> extends GroupRequest<R> {
         }
     }
 
-    /** Forgets a group without members, and all that it committed. */
+    /** Deletes a group that has no members, and its committed offsets. */
     record DeleteGroup(String groupId) implements DirectoryRequest<Deleted> {}
 
-    /** It is gone. */
+    /** The group was deleted. */
     record Deleted(String groupId) {}
 }

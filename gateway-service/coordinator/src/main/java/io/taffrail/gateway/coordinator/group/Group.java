@@ -2,7 +2,10 @@ package io.taffrail.gateway.coordinator.group;
 
 import org.jspecify.annotations.Nullable;
 
-/** One group of a shard: what it committed, and its members if it ever had any. */
+/**
+ * One group in a coordinator partition: its committed offsets, and its membership if it ever had
+ * members.
+ */
 public final class Group {
 
     private final String id;
@@ -21,12 +24,15 @@ public final class Group {
         return offsets;
     }
 
-    /** Null in a group that only commits (a simple consumer), or of which nothing is left. */
+    /**
+     * Null for a group that only commits offsets (a simple consumer), or whose membership was
+     * erased.
+     */
     public @Nullable Membership membership() {
         return membership;
     }
 
-    /** Replaces the members, also by those of another protocol. */
+    /** Replaces the membership, possibly with one of another protocol. */
     public void membership(@Nullable Membership now) {
         membership = now;
     }

@@ -3,12 +3,13 @@ package io.taffrail.gateway.coordinator.group;
 import io.taffrail.gateway.coordinator.ShardRequest;
 
 /**
- * What can be asked of the group coordinator. Each package has its own kinds.
- *
- * @param <R> the answer
+ * A request to the group coordinator. Each package defines its own kinds.
+ * @param <R> the response type
  */
 public interface GroupRequest<R> extends ShardRequest<R> {
 
-    /** The group, which tells the shard; empty in a request that goes to all shards. */
+    /**
+     * The group, which determines the coordinator partition; empty in a request to all partitions.
+     */
     String groupId();
 }

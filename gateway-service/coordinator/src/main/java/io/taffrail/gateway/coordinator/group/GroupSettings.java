@@ -4,7 +4,7 @@ import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.kernel.config.CoordinatorConfigs;
 import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,15 +12,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounds that groups live in, under Kafka's names and with Kafka's defaults.
- *
+ * The group coordinator's settings, with Kafka's names and defaults.
  * @param minSessionTimeoutMs group.min.session.timeout.ms
  * @param maxSessionTimeoutMs group.max.session.timeout.ms
  * @param initialRebalanceDelayMs group.initial.rebalance.delay.ms
  * @param maxSize group.max.size
  * @param consumerSessionTimeoutMs group.consumer.session.timeout.ms
  * @param consumerHeartbeatIntervalMs group.consumer.heartbeat.interval.ms
- * @param ofGroups the two before, for groups that have settings of their own
+ * @param ofGroups per-group overrides of the previous two
  * @param assignors group.consumer.assignors, the default first
  * @param consumerMaxSize group.consumer.max.size
  * @param migrationPolicy group.consumer.migration.policy
@@ -59,7 +58,7 @@ public record GroupSettings(
                     7L * 24 * 60 * 60 * 1000,
                     600_000);
 
-    /** The bounds of a coordinator whose groups have no settings of their own. */
+    /** Settings without per-group overrides. */
     public GroupSettings(
             int minSessionTimeoutMs,
             int maxSessionTimeoutMs,
@@ -88,7 +87,7 @@ public record GroupSettings(
                 offsetsCheckIntervalMs);
     }
 
-    /** What the members of that consumer group are told. */
+    /** The heartbeat settings for the members of that consumer group. */
     public ConsumerTimes timesOf(String groupId) {
         ConsumerTimes own = ofGroups.get(groupId);
         return own != null
@@ -96,7 +95,7 @@ public record GroupSettings(
                 : new ConsumerTimes(consumerSessionTimeoutMs, consumerHeartbeatIntervalMs);
     }
 
-    /** What holds on a node. */
+    /** The effective settings of a node. */
     public static GroupSettings of(EffectiveConfigs configs) {
         return new GroupSettings(
                 configs.brokerInt(CoordinatorConfigs.GROUP_MIN_SESSION_TIMEOUT_MS),
@@ -121,13 +120,13 @@ public record GroupSettings(
                 configs.brokerLong(CoordinatorConfigs.OFFSETS_RETENTION_CHECK_INTERVAL_MS));
     }
 
-    /** Why a classic member cannot have that session timeout, or null. */
+    /** Returns a rejection if a classic member may not use that session timeout, or else null. */
     public @Nullable Rejected objectionToSessionTimeout(int timeoutMs) {
         int minMs = minSessionTimeoutMs();
         int maxMs = maxSessionTimeoutMs();
         if (timeoutMs < minMs || timeoutMs > maxMs) {
             return new Rejected(
-                    Rejection.INVALID_SESSION_TIMEOUT,
+                    ErrorCode.INVALID_SESSION_TIMEOUT,
                     "session.timeout.ms %d is not between group.min.session.timeout.ms %d and group.max.session.timeout.ms %d"
                             .formatted(timeoutMs, minMs, maxMs));
         }

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group;
 
-/** The protocol by which a group's members keep together. */
+/** The membership protocol of a group. */
 public enum GroupType {
     CLASSIC("classic"),
     CONSUMER("consumer"),
@@ -12,7 +12,7 @@ public enum GroupType {
         this.wireName = wireName;
     }
 
-    /** As ListGroups and its filter say it (KIP-848). */
+    /** The name in ListGroups responses and filters (KIP-848). */
     public String wireName() {
         return wireName;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The groups of a shard, by name. */
+/** The groups of a coordinator partition, by name. */
 public final class Groups {
 
     private final TreeMap<String, Group> groups = new TreeMap<>();
@@ -17,12 +17,12 @@ public final class Groups {
         return groups.computeIfAbsent(groupId, Group::new);
     }
 
-    /** As they are now: who goes through them may write what makes or forgets some. */
+    /** Returns a copy, because callers may create or delete groups while they iterate. */
     public List<Group> all() {
         return List.copyOf(groups.values());
     }
 
-    /** Forgets the group if nothing is left of it. */
+    /** Removes the group if it has neither a membership nor offsets. */
     public void dropIfNothing(String groupId) {
         Group group = groups.get(groupId);
         if (group != null && group.isNothing()) {

@@ -8,15 +8,15 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The members of one group, under whichever protocol they keep together. */
+/** The members of one group, independent of its protocol. */
 public interface Membership {
 
     GroupType type();
 
-    /** The state in Kafka's words: {@code Stable}, {@code Empty}, {@code Reconciling} … */
+    /** Kafka's state name, such as {@code Stable}, {@code Empty} or {@code Reconciling}. */
     String state();
 
-    /** What the members do together: {@code consumer}, {@code connect}; may be empty. */
+    /** The protocol type, such as {@code consumer} or {@code connect}; may be empty. */
     String protocolType();
 
     int memberCount();
@@ -25,26 +25,25 @@ public interface Membership {
         return memberCount() > 0;
     }
 
-    /** How many rebalances there were, as far as the log knows. */
+    /** The number of rebalances, according to the log. */
     long rebalances();
 
     /** The rebalances that this gateway has seen, with their causes. */
     RecentRebalances recentRebalances();
 
-    /** What the members read now; empty where that is unknown. */
+    /** The partitions currently assigned to the members; empty if unknown. */
     Set<TopicPartition> assigned(MetadataImage image);
 
     /**
-     * Since when it has had no members, as far as the log knows; the beginning of time when it does
-     * not.
+     * When the group became empty, according to the log; a time in the distant past if that is
+     * unknown.
      */
     default long emptySinceMs() {
         return Long.MIN_VALUE / 2;
     }
 
     /**
-     * Why a commit of offsets may not be taken, or null when it may.
-     *
+     * Returns a rejection if the offset commit is not allowed, or else null.
      * @param memberId empty for a client that is not a member, such as an admin tool
      * @param generation the generation or member epoch; negative for a client that is not a member
      */
@@ -52,8 +51,8 @@ public interface Membership {
             String memberId, @Nullable String instanceId, int generation, boolean isTransactional);
 
     /**
-     * Whether a commit that {@link #judgeCommit} refused is good for this one partition all the
-     * same: the member has held it since that epoch, so no other can have committed for it
+     * Whether a commit that {@link #judgeCommit} rejected is still valid for this partition: the
+     * member has owned it since that epoch, so no other member can have committed for it
      * (KIP-1251).
      */
     default boolean hasHeldSince(String memberId, int memberEpoch, UUID topicId, int partition) {
@@ -66,15 +65,18 @@ public interface Membership {
         return false;
     }
 
-    /** As for a commit; {@code memberId} is null where the client did not say it. */
+    /**
+     * Validates an offset fetch like a commit. {@code memberId} is null if the client did not send
+     * one.
+     */
     @Nullable Rejected judgeFetch(@Nullable String memberId, int memberEpoch);
 
-    /** A member has committed: for the classic protocol this is a sign of life. */
+    /** A member has committed. In the classic protocol, this counts as a heartbeat. */
     void onCommit(String memberId, Turn<GroupEntry> turn);
 
-    /** Whether a member reads that topic, so that its offsets must stay. */
+    /** Whether a member subscribes to that topic, so that its offsets must be retained. */
     boolean isSubscribedTo(String topic);
 
-    /** Removes what the log says of the members. Called only without members. */
+    /** Deletes the membership's entries from the log. Called only when there are no members. */
     void erase(Turn<GroupEntry> turn);
 }

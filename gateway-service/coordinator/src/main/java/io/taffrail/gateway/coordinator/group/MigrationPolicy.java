@@ -3,9 +3,9 @@ package io.taffrail.gateway.coordinator.group;
 import java.util.Locale;
 
 /**
- * Whether groups that have members may change between the classic protocol and that of KIP-848;
- * group.consumer.migration.policy. A group without members always takes the protocol of the next
- * one that joins.
+ * Whether a group with members may switch between the classic protocol and KIP-848
+ * (group.consumer.migration.policy). An empty group always takes the protocol of the next member
+ * that joins.
  */
 public enum MigrationPolicy {
     BIDIRECTIONAL,
@@ -14,8 +14,8 @@ public enum MigrationPolicy {
     DISABLED;
 
     /**
-     * @param name as in the setting, in any case
-     * @throws IllegalArgumentException for a name that is none of these
+     * @param name the setting's value, case-insensitive
+     * @throws IllegalArgumentException for an unknown name
      */
     public static MigrationPolicy of(String name) {
         return valueOf(name.strip().toUpperCase(Locale.ROOT));

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What one group has committed. */
+/** The committed offsets of one group. */
 public final class OffsetTable {
 
     private final TreeMap<String, TreeMap<Integer, CommittedOffset>> topics = new TreeMap<>();
@@ -16,7 +16,7 @@ public final class OffsetTable {
         return partitions == null ? null : partitions.get(partition);
     }
 
-    /** By topic, then by partition. */
+    /** Ordered by topic, then by partition. */
     public Map<String, Map<Integer, CommittedOffset>> all() {
         return Collections.unmodifiableMap(topics);
     }
@@ -25,7 +25,7 @@ public final class OffsetTable {
         return topics.isEmpty();
     }
 
-    /** Null forgets. */
+    /** A null offset deletes the entry. */
     public void put(TopicPartition partition, @Nullable CommittedOffset offset) {
         if (offset != null) {
             topics.computeIfAbsent(partition.topic(), _ -> new TreeMap<>())

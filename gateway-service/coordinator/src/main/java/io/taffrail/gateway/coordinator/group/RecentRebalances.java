@@ -7,8 +7,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest rebalances of a group, each with its cause. They are kept in memory only, so another
- * gateway that takes the group over begins without them.
+ * The latest rebalances of a group, with their causes. They are kept only in memory, so they are
+ * lost when another gateway takes over the group.
  */
 public final class RecentRebalances {
 
@@ -26,7 +26,10 @@ public final class RecentRebalances {
         }
     }
 
-    /** The rebalance that is under way has lost a member, which tells more than its beginning. */
+    /**
+     * Replaces the cause of the rebalance in progress with the loss of a member, which is more
+     * informative.
+     */
     public void lose(long nowMs, Cause cause, String client, long timeoutMs) {
         Rebalance underWay = newestLast.pollLast();
         add(underWay == null ? nowMs : underWay.atMs, cause, client, timeoutMs);
@@ -57,7 +60,10 @@ public final class RecentRebalances {
                 telling.timeoutMs);
     }
 
-    /** A timeout explains more than a member that left, and that more than one that came back. */
+    /**
+     * Ranks causes by how much they explain: a timeout, then a member that left, then one that
+     * rejoined.
+     */
     private static int weight(Cause cause) {
         if (cause.isTimeout()) {
             return 2;

@@ -1,6 +1,6 @@
 /**
- * Consumer groups: one machine for each partition of {@code __consumer_offsets}. What all groups
- * share is here; each protocol of membership has a package of its own.
+ * Consumer groups: one state machine for each partition of {@code __consumer_offsets}. This package
+ * has what all groups share; each membership protocol has its own package.
  */
 @NullMarked
 package io.taffrail.gateway.coordinator.group;

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The markers of one transaction on their way. */
+/** The markers of one transaction that are being delivered. */
 final class Delivery {
 
     private final int shard;
@@ -42,14 +42,14 @@ final class Delivery {
         return sinceNs;
     }
 
-    /** True at the first call only. */
+    /** Returns true only on the first call. */
     boolean report() {
         boolean isFirst = !isReported;
         isReported = true;
         return isFirst;
     }
 
-    /** Those that have no marker yet, as far as is known. */
+    /** The partitions that are not known to have a marker yet. */
     List<TopicPartition> missing() {
         return new ArrayList<>(missing);
     }

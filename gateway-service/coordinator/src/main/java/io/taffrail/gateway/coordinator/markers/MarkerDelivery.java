@@ -7,7 +7,7 @@ import io.taffrail.gateway.coordinator.transaction.MarkersDue;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.link.TransactionMarkers;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -22,16 +22,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has each partition of a decided transaction marked, however long that takes, and then tells the
- * transaction's shard. It tries again as long as this gateway owns the shard. A partition may get
- * the same marker twice; it knows.
+ * Writes a marker to each partition of a decided transaction, however long that takes, and then
+ * notifies the transaction's coordinator partition. It retries as long as this gateway owns that
+ * partition. A partition may get the same marker twice, and detects the duplicate.
  */
 public final class MarkerDelivery implements ShardOutbox {
 
     private static final Logger LOG = LoggerFactory.getLogger(MarkerDelivery.class);
     private static final long RETRY_MS = 20;
 
-    /** For so long a topic that this gateway does not know may be one that it has yet to learn. */
+    /** For this long, an unknown topic may be one that this gateway has not learned of yet. */
     private static final long UNKNOWN_NS = 5_000_000_000L;
 
     /** Longer than a leader election. */
@@ -43,17 +43,18 @@ public final class MarkerDelivery implements ShardOutbox {
     private final Map<Integer, NodeQueue> queues = new HashMap<>();
 
     /**
-     * By transactional id. A shard that has loaded its log again asks for the same markers again.
-     * It does not wait for the earlier ones, so those could end the next transaction.
+     * By transactional id. A coordinator partition that has reloaded its log requests the same
+     * markers again. It does not wait for the earlier ones, so those could end the next
+     * transaction.
      */
     private final Map<String, Delivery> latest = new HashMap<>();
 
-    /** Tells a shard that every partition has its marker. */
+    /** Notifies a coordinator partition that every partition has its marker. */
     @FunctionalInterface
     public interface Completion {
 
         /**
-         * @return false when the shard must be told again
+         * @return false if the notification must be retried
          */
         CompletableFuture<Boolean> tell(int shard, MarkersDue done);
     }
@@ -76,7 +77,7 @@ public final class MarkerDelivery implements ShardOutbox {
         }
     }
 
-    /** Puts the partitions into the queues of those who lead or coordinate them now. */
+    /** Queues the partitions for their current leaders or coordinators. */
     private void route(Delivery delivery, List<TopicPartition> partitions) {
         if (!isWanted(delivery)) {
             forget(delivery);
@@ -108,7 +109,9 @@ public final class MarkerDelivery implements ShardOutbox {
         }
     }
 
-    /** Another gateway that owns the shard by now finds the transaction in the log. */
+    /**
+     * If another gateway now owns the coordinator partition, it finds the transaction in the log.
+     */
     private boolean isWanted(Delivery delivery) {
         MetadataImage image = ports.image().get();
         PartitionImage shard =
@@ -171,11 +174,11 @@ public final class MarkerDelivery implements ShardOutbox {
                                 }));
     }
 
-    private void take(List<Part> parts, Answer<List<Map<TopicPartition, Rejection>>> answer) {
+    private void take(List<Part> parts, Answer<List<Map<TopicPartition, ErrorCode>>> answer) {
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
-            Map<TopicPartition, Rejection> refused =
-                    answer instanceof Answer.Given<List<Map<TopicPartition, Rejection>>> given
+            Map<TopicPartition, ErrorCode> refused =
+                    answer instanceof Answer.Given<List<Map<TopicPartition, ErrorCode>>> given
                             ? given.value().get(i)
                             : null;
             List<TopicPartition> again = new ArrayList<>();
@@ -194,14 +197,14 @@ public final class MarkerDelivery implements ShardOutbox {
     }
 
     /**
-     * A partition that has heard from a later producer of the id, or from a later coordinator, has
-     * had the end of this transaction before.
+     * A partition that has seen a later producer or coordinator epoch has already received this
+     * transaction's marker.
      */
     private static boolean isSettled(
-            TopicPartition partition, @Nullable Rejection refused, Part part) {
+            TopicPartition partition, @Nullable ErrorCode refused, Part part) {
         boolean isOvertaken =
-                refused == Rejection.INVALID_PRODUCER_EPOCH
-                        || refused == Rejection.TRANSACTION_COORDINATOR_FENCED;
+                refused == ErrorCode.INVALID_PRODUCER_EPOCH
+                        || refused == ErrorCode.TRANSACTION_COORDINATOR_FENCED;
         if (isOvertaken) {
             LOG.info(
                     "{} already has a later marker than that of {}: {}",

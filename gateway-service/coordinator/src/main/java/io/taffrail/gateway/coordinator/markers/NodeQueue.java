@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What waits to be told to one node. A few requests are under way at a time, and what comes
- * meanwhile goes with the next: so many small transactions cost few requests.
+ * The markers waiting to be sent to one node. A few requests are in flight at a time, and markers
+ * that arrive meanwhile are batched into the next, so many small transactions cost few requests.
  */
 final class NodeQueue {
 
@@ -19,7 +19,7 @@ final class NodeQueue {
     private final Deque<Part> waiting = new ArrayDeque<>();
     private final BitSet busy = new BitSet(SLOTS);
 
-    /** The partitions of one transaction that the node is to be told of. */
+    /** The partitions of one transaction that need a marker at this node. */
     record Part(Delivery delivery, List<TopicPartition> partitions) {}
 
     void add(Part part) {

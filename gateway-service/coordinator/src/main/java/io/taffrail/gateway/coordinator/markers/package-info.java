@@ -1,4 +1,4 @@
-/** Brings the outcome of transactions to their partitions. Owned by the loop of the shards. */
+/** Delivers transaction markers to partitions. Owned by the coordinator's loop. */
 @NullMarked
 package io.taffrail.gateway.coordinator.markers;
 

@@ -10,16 +10,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for the markers of a decided transaction: the next requests for its id, and those who
- * want to know that readers see the outcome. Markers take a moment, so waiting is better than a
- * refusal with a pause after it. Where they take long, all are answered, since other answers of
- * their connections wait behind these. Lost with the shard.
+ * The requests that wait for the markers of a decided transaction: later requests for the same id,
+ * and those that wait until consumers can see the outcome. Markers are normally fast, so waiting is
+ * better than a rejection followed by a backoff. If they are slow, all waiting requests get a
+ * response, since other responses on their connections are queued behind them. This state is lost
+ * with the coordinator partition.
  */
 final class EndingTransactions {
 
     private final Map<String, Ending> byId = new HashMap<>();
 
-    /** One transaction that ends. */
+    /** One transaction that is ending. */
     static final class Ending {
         private final MarkersDue due;
         private final List<Call<? extends TransactionRequest<?>>> held = new ArrayList<>();
@@ -31,16 +32,16 @@ final class EndingTransactions {
         }
 
         /**
-         * Whether it waits for these very markers, and not for equal ones that the shard asked for
-         * before it loaded its log again. Those of now are still on their way then, and would end
-         * the next transaction.
+         * Whether it waits for this exact instance, and not for equal markers that were requested
+         * before the log was reloaded. In that case the current markers are still in flight, and
+         * would end the next transaction.
          */
         boolean waitsFor(MarkersDue written) {
             return due == written;
         }
 
         /**
-         * @return false when the markers take long, so that nothing is held any more
+         * @return false if the markers are slow, so that requests are no longer held
          */
         boolean hold(Call<? extends TransactionRequest<?>> call) {
             return !isSlow && held.add(call);
@@ -50,7 +51,7 @@ final class EndingTransactions {
             return !isSlow && watching.add(reply);
         }
 
-        /** Takes what was held, in its order. */
+        /** Removes and returns the held requests, in order. */
         List<Call<? extends TransactionRequest<?>>> takeHeld() {
             List<Call<? extends TransactionRequest<?>>> all = List.copyOf(held);
             held.clear();
@@ -76,7 +77,7 @@ final class EndingTransactions {
         byId.remove(transactionalId);
     }
 
-    /** Nothing waits for it from now on. */
+    /** Marks the transaction as slow, so that no more requests wait for it. */
     @Nullable Ending tooSlow(String transactionalId) {
         Ending ending = byId.get(transactionalId);
         if (ending != null) {

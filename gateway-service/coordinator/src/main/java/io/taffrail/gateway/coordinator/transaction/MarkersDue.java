@@ -8,10 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * A decided transaction, whose partitions are to be told.
- *
- * @param producer whose markers they are
- * @param isEpochBumped whether its epoch is newer than all that the transaction wrote
+ * A decided transaction whose partitions need markers.
+ * @param producer the identity in the markers
+ * @param isEpochBumped whether its epoch is higher than that of all records in the transaction
  */
 public record MarkersDue(
         String transactionalId,

@@ -2,28 +2,31 @@ package io.taffrail.gateway.coordinator.transaction;
 
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.End;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a producer's wish to end its transaction comes to. A pure decision.
+ * The result of a producer's request to end its transaction. A pure decision.
  *
- * <p>A producer of the second version gets a new epoch with each end (KIP-890), so a request in the
- * old one is a repeated one. It cannot tell whether a partition took a record that it was refused,
- * so it may also abort where nothing is open.
+ * <p>With transaction version 2, each end bumps the producer epoch (KIP-890), so a request with the
+ * old epoch is a retry. The producer cannot know whether a partition appended a record for which it
+ * got an error, so it may also abort when no transaction is open.
  */
 sealed interface Outcome {
 
     record Decided(Transaction ending) implements Outcome {}
 
-    /** The answer was lost. */
+    /** A retry after a lost response. */
     record DecidedBefore(Transaction same) implements Outcome {}
 
     /** The producer still gets a new epoch. */
     record NothingToEnd(Transaction next) implements Outcome {}
 
-    /** It is about the next transaction, while the markers of the last one are being written. */
+    /**
+     * The request is for the next transaction, while the markers of the previous one are being
+     * written.
+     */
     record OfNext() implements Outcome {}
 
     record NeedsNewId() implements Outcome {}
@@ -93,7 +96,7 @@ sealed interface Outcome {
         return wasAborted
                 ? new Refused(
                         new Rejected(
-                                Rejection.TRANSACTION_ABORTABLE,
+                                ErrorCode.TRANSACTION_ABORTABLE,
                                 ("the transaction of %s was aborted by its producer, by a new producer with the same id, or"
                                                 + " after its timeout of %d ms: abort it and start a new one")
                                         .formatted(end.transactionalId(), known.timeoutMs())))
@@ -103,7 +106,7 @@ sealed interface Outcome {
     private static Outcome wrongState(End end, Transaction known) {
         return new Refused(
                 new Rejected(
-                        Rejection.INVALID_TXN_STATE,
+                        ErrorCode.INVALID_TXN_STATE,
                         "%s has no transaction to %s: its state is %s"
                                 .formatted(
                                         end.transactionalId(),

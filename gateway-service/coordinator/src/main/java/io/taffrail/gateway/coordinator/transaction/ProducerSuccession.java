@@ -3,19 +3,21 @@ package io.taffrail.gateway.coordinator.transaction;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Begin;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.wire.AbortTarget;
 import org.jspecify.annotations.Nullable;
 
-/** Who may produce under a transactional id: the one who asked last. A pure decision. */
+/**
+ * Decides which producer owns a transactional id: the one that requested it last. A pure decision.
+ */
 sealed interface ProducerSuccession {
 
     record Taken(Transaction next) implements ProducerSuccession {}
 
-    /** The same request has come before, and its answer was lost. */
+    /** A retry after a lost response. */
     record Unchanged(Transaction same) implements ProducerSuccession {}
 
-    /** The producer before has left a transaction open. */
+    /** The previous producer has left a transaction open. */
     record MustAbort(Transaction open) implements ProducerSuccession {}
 
     record NeedsNewId() implements ProducerSuccession {}
@@ -27,7 +29,7 @@ sealed interface ProducerSuccession {
         if (target != null && !isAbortable(known, target)) {
             return new Refused(
                     new Rejected(
-                            Rejection.INVALID_TXN_STATE,
+                            ErrorCode.INVALID_TXN_STATE,
                             "The transaction of "
                                     + begin.transactionalId()
                                     + " to abort has already ended."));
@@ -55,11 +57,11 @@ sealed interface ProducerSuccession {
                 && known.producerEpoch() < Transaction.EPOCH_MAX) {
             return new Taken(known.taken(begin.timeoutMs(), expected != null, nowMs));
         }
-        // The previous id lets its holder repeat the request, which a replaced producer must not.
+        // The previous id lets its holder retry the request, which a replaced producer must not do.
         return newProducer(begin, expected == null ? Transaction.NONE : known.producerId(), nowMs);
     }
 
-    /** The request is decided again after its abort, which has raised the epoch. */
+    /** The request is evaluated again after its abort, which has bumped the epoch. */
     private static boolean isAbortable(@Nullable Transaction known, AbortTarget target) {
         return known != null
                 && known.startMs() == target.startMs()
@@ -92,12 +94,12 @@ sealed interface ProducerSuccession {
         return known.status() != TransactionStatus.ONGOING && (isLastEpoch || isFormerId);
     }
 
-    /** Why the producer may not change the transaction, or null when it may. */
+    /** Returns a rejection if the producer may not change the transaction, or else null. */
     static @Nullable Rejected objection(
             TransactionRequest<?> request, ProducerIdentity producer, @Nullable Transaction known) {
         if (known == null || known.producerId() != producer.id()) {
             return new Rejected(
-                    Rejection.INVALID_PRODUCER_ID_MAPPING,
+                    ErrorCode.INVALID_PRODUCER_ID_MAPPING,
                     "producer %d does not own transactional id %s: call initTransactions"
                             .formatted(producer.id(), request.transactionalId()));
         }
@@ -108,7 +110,7 @@ sealed interface ProducerSuccession {
 
     static Rejected fenced(TransactionRequest<?> request, ProducerIdentity producer) {
         return new Rejected(
-                Rejection.PRODUCER_FENCED,
+                ErrorCode.PRODUCER_FENCED,
                 ("a newer producer has transactional id %s, or its transaction timed out: epoch %d of"
                                 + " producer %d is fenced")
                         .formatted(request.transactionalId(), producer.epoch(), producer.id()));

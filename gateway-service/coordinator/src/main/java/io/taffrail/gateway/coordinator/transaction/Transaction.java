@@ -8,16 +8,16 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * A transactional id with its latest transaction, and the steps from one state to the next.
- *
- * @param producerId of the producer, and of the markers while the transaction ends
- * @param previousProducerId that the same producer had before this one, or {@link #NONE}
- * @param nextProducerId that the producer gets at the end, when its epochs are used up, or {@link
- *     #NONE}
- * @param lastEpoch the one before, if it was the same producer's, or {@link #NONE}; not in the log
+ * A transactional id with its latest transaction, and its state transitions.
+ * @param producerId the id of the producer, and of the markers while the transaction ends
+ * @param previousProducerId the same producer's previous id, or {@link #NONE}
+ * @param nextProducerId the id that the producer gets at the end if its epochs are exhausted, or
+ * {@link #NONE}
+ * @param lastEpoch the previous epoch if it belonged to the same producer, or {@link #NONE}; not in
+ * the log
  * @param startMs when the first partition was added, or {@link #NONE}
- * @param isEpochBumped whether the latest end has raised the epoch, so that its markers are newer
- *     than all that the transaction wrote
+ * @param isEpochBumped whether the latest end bumped the epoch, so that its markers have a higher
+ * epoch than all records of the transaction
  */
 public record Transaction(
         String transactionalId,
@@ -37,11 +37,11 @@ public record Transaction(
 
     private static final long CLOCK_SKEW_MS_MAX = 60_000;
 
-    /** No producer gets a later one. The one after it is for markers. */
+    /** The highest epoch that a producer gets. The next one is reserved for markers. */
     static final short EPOCH_MAX = Short.MAX_VALUE - 1;
 
     public Transaction {
-        // In the order in which they came, so that a simulation is the same each time.
+        // In insertion order, so that simulations are deterministic.
         partitions = Collections.unmodifiableSet(new LinkedHashSet<>(partitions));
     }
 
@@ -50,7 +50,7 @@ public record Transaction(
         return epoch >= 0 && epoch <= EPOCH_MAX;
     }
 
-    /** The first producer of an id, or one whose epochs were used up. */
+    /** The state for the first producer of an id, or for one whose epochs are exhausted. */
     static Transaction begun(
             String transactionalId, long producerId, long previousId, int timeoutMs, long nowMs) {
         return new Transaction(
@@ -69,10 +69,9 @@ public record Transaction(
     }
 
     /**
-     * The next epoch, which fences the one before.
-     *
-     * @param isSameProducer whether the holder of that epoch asked. Only it may repeat the request:
-     *     a replaced producer would get its successor's epoch
+     * Bumps the epoch, which fences the previous one.
+     * @param isSameProducer whether the holder of the previous epoch sent the request. Only it may
+     * retry the request: a replaced producer would get its successor's epoch
      */
     Transaction taken(int newTimeoutMs, boolean isSameProducer, long nowMs) {
         return new Transaction(
@@ -150,9 +149,8 @@ public record Transaction(
 
     /**
      * The outcome is decided.
-     *
-     * @param raisesEpoch whether what the producer sent before is refused from now on
-     * @param nextId for the producer when its epochs are used up, or {@link #NONE}
+     * @param raisesEpoch whether the producer's earlier requests are rejected from now on
+     * @param nextId the producer's next id if its epochs are exhausted, or {@link #NONE}
      */
     Transaction ending(boolean isCommitted, boolean raisesEpoch, long nextId, long nowMs) {
         // A marker with an overflowed epoch would be rejected, and leave its partition open.
@@ -193,7 +191,7 @@ public record Transaction(
                 isEpochBumped);
     }
 
-    /** What the producer goes on with after the end of the transaction. */
+    /** The identity that the producer uses after the transaction ends. */
     ProducerIdentity next() {
         return nextProducerId == NONE
                 ? new ProducerIdentity(producerId, producerEpoch)
@@ -204,7 +202,10 @@ public record Transaction(
         return producer.id() == producerId && producer.epoch() == producerEpoch;
     }
 
-    /** Whether that is who ended the latest transaction, which has got a newer identity since. */
+    /**
+     * Whether that identity ended the latest transaction, and has been replaced by a newer one
+     * since.
+     */
     boolean wasEndedBy(ProducerIdentity producer) {
         boolean isSameId = producer.id() == producerId && producer.epoch() + 1 == producerEpoch;
         boolean isLastOfFormerId =

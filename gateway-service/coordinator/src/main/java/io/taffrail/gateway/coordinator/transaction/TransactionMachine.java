@@ -23,7 +23,7 @@ import io.taffrail.gateway.coordinator.transaction.TransactionTimer.Slow;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +33,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactions of one shard. A transaction is decided by one entry; from then on its markers
- * are due, in this life of the shard and in the next, until all partitions have them.
+ * The state machine for the transactions of one coordinator partition. One log entry decides a
+ * transaction. Its markers are then due, under this owner and any later one, until all partitions
+ * have them.
  */
 public final class TransactionMachine
         implements ShardMachine<TransactionRequest<?>, TransactionWritten> {
 
-    /** How long requests wait for the markers of the transaction before. */
+    /** How long requests wait for the markers of the previous transaction. */
     static final long MARKERS_MS = 1_000;
 
     private final Supplier<TransactionSettings> settings;
@@ -92,7 +93,7 @@ public final class TransactionMachine
 
     private static Rejected concurrent(String transactionalId) {
         return new Rejected(
-                Rejection.CONCURRENT_TRANSACTIONS,
+                ErrorCode.CONCURRENT_TRANSACTIONS,
                 "the previous transaction of %s is still being completed in its partitions: retry"
                         .formatted(transactionalId));
     }
@@ -107,7 +108,7 @@ public final class TransactionMachine
         if (begin.timeoutMs() <= 0 || begin.timeoutMs() > longest) {
             turn.refuse(
                     reply,
-                    Rejection.INVALID_TRANSACTION_TIMEOUT,
+                    ErrorCode.INVALID_TRANSACTION_TIMEOUT,
                     "transaction.timeout.ms of %s is %d: it must be from 1 to transaction.max.timeout.ms, %d"
                             .formatted(begin.transactionalId(), begin.timeoutMs(), longest));
             return;
@@ -123,7 +124,7 @@ public final class TransactionMachine
             }
             case ProducerSuccession.MustAbort(Transaction open) -> {
                 decide(open.ending(false, true, Transaction.NONE, turn.nowMs()), turn);
-                // It is looked at again when the partitions have their markers.
+                // The request is evaluated again when the partitions have their markers.
                 handle(call, turn);
             }
         }
@@ -234,7 +235,8 @@ public final class TransactionMachine
         if (known != null && ending != null && ending.waitsFor(marked.due())) {
             endings.end(marked.transactionalId());
             turn.cancel(new Slow(marked.transactionalId()));
-            // Readers see the outcome already, so these need not wait for what is written next.
+            // Consumers already see the outcome, so these responses need not wait for the next
+            // write.
             ending.takeWatching().forEach(each -> turn.grant(each, new Identified(known.next())));
             turn.write(TransactionWritten.of(known.ended(turn.nowMs())));
             ending.takeHeld().forEach(each -> handle(each, turn));
@@ -250,7 +252,7 @@ public final class TransactionMachine
         if (known == null) {
             turn.refuse(
                     reply,
-                    Rejection.TRANSACTIONAL_ID_NOT_FOUND,
+                    ErrorCode.TRANSACTIONAL_ID_NOT_FOUND,
                     "no producer has used transactional id " + describe.transactionalId());
         } else {
             turn.answerIfCurrent(reply, Answer.of(known));
@@ -269,7 +271,7 @@ public final class TransactionMachine
         }
     }
 
-    /** The producer is fenced, since what it still sends belongs to no transaction any more. */
+    /** Also fences the producer, since its later records would belong to no transaction. */
     private void abort(String id, Turn<TransactionWritten> turn) {
         Transaction known = transactions.get(id);
         if (known != null && known.status() == TransactionStatus.ONGOING) {

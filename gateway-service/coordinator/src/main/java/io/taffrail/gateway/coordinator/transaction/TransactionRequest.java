@@ -7,21 +7,23 @@ import io.taffrail.protocol.wire.AbortTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What can be asked of the coordinator of transactions. */
+/** A request to the transaction coordinator. */
 public sealed interface TransactionRequest<R> extends ShardRequest<R> {
 
-    /** By which the shard is found; empty for what goes to all of them. */
+    /** Determines the coordinator partition; empty in a request to all partitions. */
     String transactionalId();
 
-    /** Changes the transaction of an id, and waits while the one before it ends. */
+    /**
+     * A request that changes an id's transaction, and waits while the previous transaction is
+     * ending.
+     */
     sealed interface InTurn<R> extends TransactionRequest<R> {}
 
     /**
-     * Makes the sender the one producer of the id.
-     *
-     * @param expected who the sender was until now, or null for a new one
-     * @param newProducerId a free id, or null to be told when one is needed
-     * @param onlyAborting the one transaction that an administrator wants to abort, or null
+     * Makes the sender the only producer of the id.
+     * @param expected the sender's current identity, or null for a new producer
+     * @param newProducerId an unused id, or null to be notified if one is needed
+     * @param onlyAborting the transaction that an administrator wants to abort, or null
      */
     record Begin(
             String transactionalId,
@@ -40,11 +42,11 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
         }
     }
 
-    /** Makes partitions a part of the transaction, which begins with the first. */
+    /** Adds partitions to the transaction. The first partition starts it. */
     record Add(String transactionalId, ProducerIdentity producer, List<TopicPartition> partitions)
             implements InTurn<Done> {}
 
-    /** Asks which of the partitions are a part of the open transaction. */
+    /** Checks which of the partitions are in the open transaction. */
     record Verify(
             String transactionalId, ProducerIdentity producer, List<TopicPartition> partitions)
             implements InTurn<Verified> {}
@@ -55,11 +57,10 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
     record Verified(List<TopicPartition> partitions, long startMs) {}
 
     /**
-     * Decides the outcome.
-     *
-     * @param raisesEpoch whether the producer goes on under a new epoch (KIP-890)
-     * @param awaitsMarkers whether the answer waits until readers see the outcome
-     * @param newProducerId a free id, or null to be told when one is needed
+     * Commits or aborts the transaction.
+     * @param raisesEpoch whether the producer continues with a new epoch (KIP-890)
+     * @param awaitsMarkers whether the response waits until consumers can see the outcome
+     * @param newProducerId an unused id, or null to be notified if one is needed
      */
     record End(
             String transactionalId,
@@ -75,7 +76,7 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
 
     record Describe(String transactionalId) implements TransactionRequest<Transaction> {}
 
-    /** All that the shard knows. */
+    /** Lists all transactions of the coordinator partition. */
     record ListAll() implements TransactionRequest<List<Transaction>> {
         @Override
         public String transactionalId() {
@@ -88,9 +89,8 @@ public sealed interface TransactionRequest<R> extends ShardRequest<R> {
     }
 
     /**
-     * Who the producer is from now on.
-     *
-     * @param producer null when the request has to come again with a new producer id
+     * The producer's new identity.
+     * @param producer null if the request must be repeated with a new producer id
      */
     record Identified(@Nullable ProducerIdentity producer) {
         static final Identified NEEDS_NEW_ID = new Identified(null);

@@ -4,8 +4,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.TransactionConfigs;
 
 /**
- * The bounds that transactions live in, under Kafka's names and with Kafka's defaults.
- *
+ * The transaction coordinator's settings, with Kafka's names and defaults.
  * @param timeoutMsMax transaction.max.timeout.ms
  * @param idExpirationMs transactional.id.expiration.ms
  * @param idCheckIntervalMs transaction.remove.expired.transaction.cleanup.interval.ms
@@ -15,7 +14,7 @@ public record TransactionSettings(int timeoutMsMax, long idExpirationMs, long id
     public static final TransactionSettings DEFAULT =
             new TransactionSettings(900_000, 604_800_000, 3_600_000);
 
-    /** What holds on a node. */
+    /** The effective settings of a node. */
     public static TransactionSettings of(EffectiveConfigs configs) {
         return new TransactionSettings(
                 configs.brokerInt(TransactionConfigs.TIMEOUT_MS_MAX),

@@ -1,18 +1,20 @@
 package io.taffrail.gateway.coordinator.transaction;
 
-/** Where a transaction is, by the names and numbers that Kafka's log and tools have for it. */
+/** The state of a transaction, with the names and codes of Kafka's log and tools. */
 public enum TransactionStatus {
-    /** The producer has begun, and no transaction yet. */
+    /** The producer is initialized, and has not started a transaction. */
     EMPTY(0, "Empty"),
     ONGOING(1, "Ongoing"),
-    /** It is committed, and markers are on their way. */
+    /** It is committed, and its markers are being written. */
     PREPARE_COMMIT(2, "PrepareCommit"),
-    /** It is aborted, and markers are on their way. */
+    /** It is aborted, and its markers are being written. */
     PREPARE_ABORT(3, "PrepareAbort"),
     COMPLETE_COMMIT(4, "CompleteCommit"),
     COMPLETE_ABORT(5, "CompleteAbort");
 
-    /** What Kafka wrote for a moment before it aborted a transaction of a fenced producer. */
+    /**
+     * A transient state that Kafka wrote before it aborted the transaction of a fenced producer.
+     */
     private static final int PREPARE_EPOCH_FENCE = 7;
 
     private final int code;
@@ -31,7 +33,7 @@ public enum TransactionStatus {
         return wireName;
     }
 
-    /** Whether the outcome is decided, and not yet in every partition. */
+    /** Whether the outcome is decided, but not all markers are written. */
     public boolean isEnding() {
         return this == PREPARE_COMMIT || this == PREPARE_ABORT;
     }
@@ -41,7 +43,7 @@ public enum TransactionStatus {
     }
 
     /**
-     * @throws IllegalArgumentException for a number that Kafka's log does not have
+     * @throws IllegalArgumentException for a code that Kafka's log does not use
      */
     public static TransactionStatus of(int code) {
         for (TransactionStatus status : values()) {

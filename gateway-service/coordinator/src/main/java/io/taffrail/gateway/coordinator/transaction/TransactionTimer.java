@@ -1,14 +1,14 @@
 package io.taffrail.gateway.coordinator.transaction;
 
-/** What a shard of transactions waits for. */
+/** The timers of the transaction coordinator. */
 sealed interface TransactionTimer {
 
-    /** An open transaction has lasted for as long as its producer allows. */
+    /** An open transaction has reached its timeout. */
     record Overdue(String transactionalId) implements TransactionTimer {}
 
-    /** The markers of a transaction take long. */
+    /** The markers of a transaction are slow to be written. */
     record Slow(String transactionalId) implements TransactionTimer {}
 
-    /** It is time to forget ids that are not used any more. */
+    /** Triggers the periodic removal of unused transactional ids. */
     record Expiry() implements TransactionTimer {}
 }

@@ -3,9 +3,8 @@ package io.taffrail.gateway.coordinator.transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transactional id, as it is from now on.
- *
- * @param value null when it is forgotten
+ * The new state of a transactional id.
+ * @param value null if the id is deleted
  */
 public record TransactionWritten(String transactionalId, @Nullable Transaction value) {
 

@@ -1,6 +1,6 @@
 /**
- * Transactions (KIP-98, KIP-360, KIP-890): who produces under a transactional id, what belongs to
- * its open transaction, and how that ended. Pure; owned by the shard's loop.
+ * Transactions (KIP-98, KIP-360, KIP-890): the producer of each transactional id, the partitions of
+ * its open transaction, and the outcome. Pure; owned by the coordinator partition's loop.
  */
 @NullMarked
 package io.taffrail.gateway.coordinator.transaction;

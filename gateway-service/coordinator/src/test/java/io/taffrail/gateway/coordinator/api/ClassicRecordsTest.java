@@ -60,7 +60,7 @@ class ClassicRecordsTest {
     }
 
     @Test
-    void aGroupThatIsForgottenHasNoValue() {
+    void aDeletedGroupHasNoValue() {
         var forgotten = new ClassicGroupWritten("g", null);
         assertThat(records.value(forgotten)).isNull();
         assertThat(readBack(forgotten)).isEqualTo(forgotten);

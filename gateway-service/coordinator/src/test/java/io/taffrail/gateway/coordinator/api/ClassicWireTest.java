@@ -59,7 +59,10 @@ class ClassicWireTest {
     private final OneShard shard = new OneShard();
     private WireServer server;
 
-    /** All groups in one machine; requests come from the server's loops, time from the test. */
+    /**
+     * All groups in one state machine. Requests come from the server's loops, and the test controls
+     * the time.
+     */
     private static final class OneShard implements Shards {
 
         private final Rehearsal<GroupRequest<?>, GroupEntry> stage =
@@ -129,7 +132,7 @@ class ClassicWireTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 6, 7, 9})
-    void aRefusedJoinIsToldSoInEachVersion(int version) throws Exception {
+    void aRejectedJoinIsReportedInEachVersion(int version) throws Exception {
         var refused =
                 send(request("").setSessionTimeoutMs(1), version, JoinGroupResponseData.class);
         assertThat(refused.errorCode()).isEqualTo(Errors.INVALID_SESSION_TIMEOUT.code());
@@ -162,7 +165,7 @@ class ClassicWireTest {
     }
 
     @Test
-    void aSyncForAnotherProtocolIsRefused() throws Exception {
+    void aSyncForAnotherProtocolIsRejected() throws Exception {
         JoinGroupResponseData joined = join(9);
         var sync =
                 new SyncGroupRequestData()
@@ -177,7 +180,7 @@ class ClassicWireTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
-    void aMemberIsAliveInEachVersion(int version) throws Exception {
+    void aMemberSendsHeartbeatsInEachVersion(int version) throws Exception {
         JoinGroupResponseData joined = join(9);
         var beat =
                 new HeartbeatRequestData()
@@ -222,7 +225,7 @@ class ClassicWireTest {
     }
 
     @Test
-    void whoLeavesAGroupThatDoesNotExistIsUnknownOneByOne() throws Exception {
+    void leavingAnUnknownGroupReportsEachMemberAsUnknown() throws Exception {
         var leave =
                 new LeaveGroupRequestData()
                         .setGroupId("none")
@@ -256,7 +259,7 @@ class ClassicWireTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 6})
-    void whoAsksIsToldWhatAKafkaWithoutAuthorizerTells(int version) throws Exception {
+    void authorizedOperationsMatchKafkaWithoutAnAuthorizer(int version) throws Exception {
         join(9);
         var asked =
                 new DescribeGroupsRequestData()
@@ -291,7 +294,7 @@ class ClassicWireTest {
             memberId = told.memberId();
         }
         var joining = ask(request(memberId), version, JoinGroupResponseData.class);
-        // The request may still be on its way, and nobody waits before it has come.
+        // The request may still be in flight, and the delay starts only when it arrives.
         await().until(() -> {
             shard.advance(GroupSettings.DEFAULT.initialRebalanceDelayMs());
             return joining.isDone();

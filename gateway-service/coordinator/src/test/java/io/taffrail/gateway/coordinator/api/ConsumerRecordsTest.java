@@ -90,7 +90,7 @@ class ConsumerRecordsTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void whatIsWrittenIsRead(ConsumerEntry entry) {
+    void entriesRoundTrip(ConsumerEntry entry) {
         var records = new GroupRecords();
 
         GroupEntry read = records.read(records.key(entry), records.value(entry));
@@ -140,7 +140,7 @@ class ConsumerRecordsTest {
     }
 
     @Test
-    void ofALogWithoutEpochsOfPartitionsTheMembersCounts() {
+    void withoutPartitionEpochsTheMemberEpochIsUsed() {
         var old =
                 new ConsumerGroupCurrentMemberAssignmentValue()
                         .setMemberEpoch(6)

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 class CoordinatorVersionsTest {
 
     /**
-     * Some clients take the versions of the first node that they meet for everybody's. APIs of our
-     * own are not for clients.
+     * Some clients assume that all nodes support the versions of the first node they contact.
+     * Taffrail's own APIs are excluded, because clients do not use them.
      */
     @Test
-    void nodesThatCoordinateNothingNameTheSameVersions() {
+    void nodesWithoutCoordinatorsAdvertiseTheSameVersions() {
         Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
         var coordinating = new ArrayList<>(CoordinatorHandlers.of(new NoShards(), image, null));
         coordinating.addAll(

@@ -19,7 +19,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.OwnGroups.OwnGroup;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicDeleted;
 import io.taffrail.kernel.metadata.MetadataImage;
@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What groups commit without members: admin tools and clients that assign themselves. */
+/** Offset commits without group membership, from admin tools and manually assigned consumers. */
 class GroupOffsetsTest {
 
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -42,7 +42,7 @@ class GroupOffsetsTest {
             new Rehearsal<>(() -> new GroupMachine(() -> GroupSettings.DEFAULT));
 
     @Test
-    void whatWasCommittedIsFound() {
+    void committedOffsetsAreFetched() {
         assertThat(commit("g", ORDERS, 42, "note").value().refusals())
                 .containsExactly((Rejected) null);
 
@@ -55,13 +55,13 @@ class GroupOffsetsTest {
     }
 
     @Test
-    void nothingIsFoundWhereNothingWasCommitted() {
+    void aPartitionWithoutACommitHasNoOffset() {
         assertThat(fetch("g", ORDERS)).containsExactly(new Found(ORDERS, null, false));
         assertThat(shard.ask(new Fetch("g", null, -1, null)).value()).isEmpty();
     }
 
     @Test
-    void allThatAGroupCommittedIsFoundInOrder() {
+    void allOffsetsOfAGroupAreFetchedInOrder() {
         commit("g", ORDERS, 1, "");
         commit("g", BILLS, 2, "");
         commit("other", ORDERS, 3, "");
@@ -72,7 +72,7 @@ class GroupOffsetsTest {
     }
 
     @Test
-    void aSurveyHasEveryGroupAndWhatItCommitted() {
+    void aSurveyListsEveryGroupAndItsOffsets() {
         commit("g", ORDERS, 1, "");
         commit("g", BILLS, 2, "");
         commit("other", ORDERS, 3, "");
@@ -94,28 +94,28 @@ class GroupOffsetsTest {
     }
 
     @Test
-    void aMemberOfNoGroupIsToldSo() {
-        assertThat(commitAs("nobody", 3).refusal()).isEqualTo(Rejection.ILLEGAL_GENERATION);
+    void aCommitFromAMemberOfAnUnknownGroupIsRejected() {
+        assertThat(commitAs("nobody", 3).refusal()).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         commit("g", ORDERS, 1, "");
-        assertThat(commitAs("nobody", 3).refusal()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(commitAs("nobody", 3).refusal()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(shard.log()).hasSize(1);
     }
 
     @Test
-    void metadataHasABoundThatSparesTheOthers() {
+    void oversizedMetadataIsRejectedWithoutAffectingOtherPartitions() {
         var tooLong = new Offset(ORDERS, null, 1, -1, "é".repeat(2_049));
         var justFits = new Offset(BILLS, null, 2, -1, "é".repeat(2_048));
 
         var results = shard.ask(commit("g", -1, "", tooLong, justFits)).value().refusals();
 
-        assertThat(results.getFirst().reason()).isEqualTo(Rejection.OFFSET_METADATA_TOO_LARGE);
+        assertThat(results.getFirst().reason()).isEqualTo(ErrorCode.OFFSET_METADATA_TOO_LARGE);
         assertThat(results.getFirst().message()).contains("orders-0", "4096");
         assertThat(results.getLast()).isNull();
         assertThat(shard.log()).hasSize(1);
     }
 
     @Test
-    void deletedOffsetsAreForgottenForGood() {
+    void offsetDeletionIsPermanent() {
         commit("g", ORDERS, 1, "");
         commit("g", BILLS, 2, "");
 
@@ -126,7 +126,7 @@ class GroupOffsetsTest {
         assertThat(fetch("g", ORDERS).getFirst().offset()).isNull();
         assertThat(fetch("g", BILLS).getFirst().offset()).isNotNull();
         assertThat(shard.ask(new Delete("none", List.of(ORDERS))).refusal())
-                .isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Test
@@ -140,7 +140,7 @@ class GroupOffsetsTest {
         assertThat(shard.ask(new ListGroups()).value()).isEmpty();
         assertThat(shard.lastWritten()).isEqualTo(new OffsetCommitted("g", ORDERS, null));
         assertThat(shard.ask(new DeleteGroup("g")).refusal())
-                .isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Test
@@ -158,7 +158,7 @@ class GroupOffsetsTest {
     }
 
     @Test
-    void anOldClientsOwnRetentionIsKeptTo() {
+    void theRetentionOfAnOldClientIsHonoured() {
         shard.ask(
                         new Commit(
                                 "g",
@@ -166,7 +166,7 @@ class GroupOffsetsTest {
                                 null,
                                 -1,
                                 DAY_MS,
-                                Rejection.ILLEGAL_GENERATION,
+                                ErrorCode.ILLEGAL_GENERATION,
                                 List.of(new Offset(ORDERS, null, 1, -1, null))))
                 .value();
         shard.reload();
@@ -177,7 +177,7 @@ class GroupOffsetsTest {
     }
 
     @Test
-    void aTopicThatIsGoneTakesItsOffsetsAlong() {
+    void deletingATopicDeletesItsOffsets() {
         var topic = new TopicImage(new UUID(1, 1), "orders", false, List.of(created(0)));
         MetadataImage with = MetadataImage.EMPTY.evolve(new TopicCreated(topic), 1);
         shard.metadata(with);
@@ -210,7 +210,7 @@ class GroupOffsetsTest {
                 null,
                 generation,
                 -1,
-                Rejection.ILLEGAL_GENERATION,
+                ErrorCode.ILLEGAL_GENERATION,
                 List.of(offsets));
     }
 

@@ -16,7 +16,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.PartitionImage;
@@ -59,14 +59,14 @@ class LateCommitTest {
 
         assertThat(results.get(0)).isNull();
         assertThat(results.get(1)).isNotNull();
-        assertThat(results.get(1).reason()).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
+        assertThat(results.get(1).reason()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
     }
 
     @Test
     void aLateCommitOfWhatWasGivenAwayIsRefused() {
-        assertThat(commit("m1", 2, 1).refusal()).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
-        assertThat(commit("m1", 1, 0).refusal()).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
-        assertThat(commit("m2", 2, 1).refusal()).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
+        assertThat(commit("m1", 2, 1).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("m1", 1, 0).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("m2", 2, 1).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
     }
 
     @Test
@@ -74,16 +74,16 @@ class LateCommitTest {
         shard.reload();
 
         assertThat(commit("m1", 2, 0).value().refusals()).containsExactly((Rejected) null);
-        assertThat(commit("m2", 2, 1).refusal()).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
+        assertThat(commit("m2", 2, 1).refusal()).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
     }
 
     @Test
     void aTransactionCommitsLateOnlyIfTheMemberStillHasEveryPartition() {
         assertThat(commitInTransaction("m1", 2, 0).value().refusals()).containsOnlyNulls();
         assertThat(commitInTransaction("m1", 2, 0, 1).refusal())
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(commitInTransaction("m2", 2, 1).refusal())
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
     }
 
     private Asked<Results> commitInTransaction(String memberId, int epoch, int... partitions) {
@@ -121,6 +121,6 @@ class LateCommitTest {
                 Arrays.stream(partitions)
                         .mapToObj(p -> new Offset(new TopicPartition("a", p), A, 7, -1, ""))
                         .toList();
-        return new Commit("g", memberId, null, epoch, -1, Rejection.GROUP_ID_NOT_FOUND, offsets);
+        return new Commit("g", memberId, null, epoch, -1, ErrorCode.GROUP_ID_NOT_FOUND, offsets);
     }
 }

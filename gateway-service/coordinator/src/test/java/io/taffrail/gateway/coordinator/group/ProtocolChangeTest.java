@@ -16,7 +16,7 @@ import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.consumer.Heartbeat;
 import io.taffrail.gateway.coordinator.group.consumer.HeartbeatAnswer;
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class ProtocolChangeTest {
     @Test
     void anEmptyClassicGroupBecomesAConsumerGroup() {
         String memberId = joinClassic().value().memberId();
-        assertThat(heartbeat("m", 0).refusal()).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(heartbeat("m", 0).refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         shard.ask(new Leave("g", List.of(new LeavingMember(memberId, null, "done")))).value();
 
         heartbeat("m", 0).value();
@@ -42,7 +42,7 @@ class ProtocolChangeTest {
     @Test
     void anEmptyConsumerGroupBecomesAClassicGroup() {
         heartbeat("m", 0).value();
-        assertThat(joinClassic().refusal()).isEqualTo(Rejection.INCONSISTENT_GROUP_PROTOCOL);
+        assertThat(joinClassic().refusal()).isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         heartbeat("m", Heartbeat.LEAVE).value();
 
         joinClassic().value();

@@ -14,7 +14,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Fetch;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Found;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent.TopicCreated;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -121,7 +121,7 @@ class TransactionalOffsetsTest {
         announce(OTHER);
 
         assertThat(shard.ask(inTransaction(ONE, 0, 42, announcement)).refusal())
-                .isEqualTo(Rejection.CONCURRENT_TRANSACTIONS);
+                .isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
         assertThat(found().isOpen()).isFalse();
     }
 
@@ -166,7 +166,7 @@ class TransactionalOffsetsTest {
         end(ONE, 1, false);
 
         assertThat(shard.ask(inTransaction(ONE, 0, 42, announcement)).refusal())
-                .isEqualTo(Rejection.CONCURRENT_TRANSACTIONS);
+                .isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
 
         assertThat(found().isOpen()).isFalse();
     }
@@ -198,7 +198,7 @@ class TransactionalOffsetsTest {
                 null,
                 -1,
                 -1,
-                Rejection.ILLEGAL_GENERATION,
+                ErrorCode.ILLEGAL_GENERATION,
                 List.of(new Offset(ORDERS, null, offset, -1, null)));
     }
 

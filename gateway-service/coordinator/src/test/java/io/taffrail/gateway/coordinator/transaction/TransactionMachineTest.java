@@ -14,7 +14,7 @@ import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Marked;
 import io.taffrail.gateway.coordinator.transaction.TransactionRequest.Verify;
 import io.taffrail.gateway.link.ClusterAdmin.ProducerIdentity;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.CoordinatedTopics;
 import io.taffrail.protocol.wire.AbortTarget;
 import java.util.List;
@@ -45,8 +45,8 @@ class TransactionMachineTest {
         assertThat(second).isEqualTo(new ProducerIdentity(70, (short) 1));
         assertThat(ask(new Begin(ID, TIMEOUT_MS, first, null)).refusal())
                 .as("its recovery does not get the successor's epoch")
-                .isEqualTo(Rejection.PRODUCER_FENCED);
-        assertThat(add(first, ORDERS).refusal()).isEqualTo(Rejection.PRODUCER_FENCED);
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(add(first, ORDERS).refusal()).isEqualTo(ErrorCode.PRODUCER_FENCED);
         assertThat(add(second, ORDERS).value()).isEqualTo(Done.DONE);
     }
 
@@ -60,7 +60,7 @@ class TransactionMachineTest {
         assertThat(begin(first)).isEqualTo(next);
         assertThat(begin(next).epoch()).isEqualTo((short) 2);
         assertThat(ask(new Begin(ID, TIMEOUT_MS, first, null)).refusal())
-                .isEqualTo(Rejection.PRODUCER_FENCED);
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
@@ -107,8 +107,8 @@ class TransactionMachineTest {
         shard.advance(TransactionMachine.MARKERS_MS);
 
         assertThat(ended.value().producer()).isEqualTo(next);
-        assertThat(added.refusal()).isEqualTo(Rejection.CONCURRENT_TRANSACTIONS);
-        assertThat(add(next, BILLS).refusal()).isEqualTo(Rejection.CONCURRENT_TRANSACTIONS);
+        assertThat(added.refusal()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
+        assertThat(add(next, BILLS).refusal()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
         marked(due());
         assertThat(add(next, BILLS).value()).isEqualTo(Done.DONE);
     }
@@ -133,7 +133,7 @@ class TransactionMachineTest {
         MarkersDue due = due();
 
         assertThat(end(producer, true).value().producer()).isEqualTo(next);
-        assertThat(end(producer, false).refusal()).isEqualTo(Rejection.INVALID_TXN_STATE);
+        assertThat(end(producer, false).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         marked(due);
         assertThat(end(producer, true).value().producer()).isEqualTo(next);
         assertThat(shard.takeSent()).isEmpty();
@@ -168,7 +168,7 @@ class TransactionMachineTest {
         assertThat(due.isCommitted()).isFalse();
         assertThat(due.isEpochBumped()).isTrue();
         marked(due);
-        assertThat(end(producer, true).refusal()).isEqualTo(Rejection.TRANSACTION_ABORTABLE);
+        assertThat(end(producer, true).refusal()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
         ProducerIdentity next = end(producer, false).value().producer();
         assertThat(add(next, BILLS).value()).isEqualTo(Done.DONE);
     }
@@ -183,10 +183,10 @@ class TransactionMachineTest {
         assertThat(taken.isOpen()).isTrue();
         MarkersDue due = due();
         assertThat(due.isCommitted()).isFalse();
-        assertThat(end(first, true).refusal()).isEqualTo(Rejection.TRANSACTION_ABORTABLE);
+        assertThat(end(first, true).refusal()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
         marked(due);
         assertThat(taken.value().producer()).isEqualTo(new ProducerIdentity(70, (short) 2));
-        assertThat(end(first, true).refusal()).isEqualTo(Rejection.PRODUCER_FENCED);
+        assertThat(end(first, true).refusal()).isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
@@ -197,7 +197,7 @@ class TransactionMachineTest {
 
         assertThat(next.epoch()).isEqualTo((short) 1);
         assertThat(end(producer, false).value().producer()).isEqualTo(next);
-        assertThat(end(next, true).refusal()).isEqualTo(Rejection.INVALID_TXN_STATE);
+        assertThat(end(next, true).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         assertThat(shard.takeSent()).isEmpty();
     }
 
@@ -211,11 +211,11 @@ class TransactionMachineTest {
         MarkersDue due = due();
         assertThat(due.isEpochBumped()).isFalse();
         assertThat(endAsBefore(producer, true).value().producer()).isEqualTo(producer);
-        assertThat(endAsBefore(producer, false).refusal()).isEqualTo(Rejection.INVALID_TXN_STATE);
+        assertThat(endAsBefore(producer, false).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         marked(due);
         assertThat(add(producer, BILLS).value()).isEqualTo(Done.DONE);
         shard.advance(TIMEOUT_MS);
-        assertThat(endAsBefore(producer, true).refusal()).isEqualTo(Rejection.PRODUCER_FENCED);
+        assertThat(endAsBefore(producer, true).refusal()).isEqualTo(ErrorCode.PRODUCER_FENCED);
     }
 
     @Test
@@ -271,7 +271,7 @@ class TransactionMachineTest {
         ProducerIdentity producer = beginLastEpoch();
         add(producer, ORDERS);
         shard.advance(TIMEOUT_MS);
-        assertThat(end(producer, true).refusal()).isEqualTo(Rejection.TRANSACTION_ABORTABLE);
+        assertThat(end(producer, true).refusal()).isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
 
         Asked<Identified> aborted = ask(new End(ID, producer, false, true, false, 99L));
         assertThat(aborted.isOpen()).isTrue();
@@ -291,10 +291,10 @@ class TransactionMachineTest {
 
         assertThat(successor).isEqualTo(new ProducerIdentity(71, (short) 0));
         assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).refusal())
-                .isEqualTo(Rejection.PRODUCER_FENCED);
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
         shard.reload();
         assertThat(ask(new Begin(ID, TIMEOUT_MS, replaced, 80L)).refusal())
-                .isEqualTo(Rejection.PRODUCER_FENCED);
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
         assertThat(add(successor, BILLS).value()).isEqualTo(Done.DONE);
     }
 
@@ -307,7 +307,7 @@ class TransactionMachineTest {
             shard.advance(TIMEOUT_MS);
             marked(due());
             assertThat(add(new ProducerIdentity(70, Short.MAX_VALUE), BILLS).refusal())
-                    .isEqualTo(Rejection.PRODUCER_FENCED);
+                    .isEqualTo(ErrorCode.PRODUCER_FENCED);
         }
 
         assertThat(begin(producer)).isEqualTo(new ProducerIdentity(71, (short) 0));
@@ -367,9 +367,9 @@ class TransactionMachineTest {
 
         shard.advance(TransactionSettings.DEFAULT.idCheckIntervalMs());
 
-        assertThat(ask(new Describe(ID)).refusal()).isEqualTo(Rejection.TRANSACTIONAL_ID_NOT_FOUND);
+        assertThat(ask(new Describe(ID)).refusal()).isEqualTo(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND);
         assertThat(add(producer, ORDERS).refusal())
-                .isEqualTo(Rejection.INVALID_PRODUCER_ID_MAPPING);
+                .isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
     }
 
     @Test
@@ -385,10 +385,10 @@ class TransactionMachineTest {
                         new AbortTarget(first.id(), first.epoch(), describe().startMs()));
         ProducerIdentity second = end(first, true).value().producer();
         marked(due());
-        assertThat(ask(shown).refusal()).isEqualTo(Rejection.INVALID_TXN_STATE);
+        assertThat(ask(shown).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
 
         add(second, ORDERS);
-        assertThat(ask(shown).refusal()).isEqualTo(Rejection.INVALID_TXN_STATE);
+        assertThat(ask(shown).refusal()).isEqualTo(ErrorCode.INVALID_TXN_STATE);
         assertThat(status()).isEqualTo(TransactionStatus.ONGOING);
 
         Asked<Identified> abort =
@@ -410,9 +410,9 @@ class TransactionMachineTest {
         int tooLong = TransactionSettings.DEFAULT.timeoutMsMax() + 1;
 
         assertThat(ask(new Begin(ID, tooLong, null, 70L)).refusal())
-                .isEqualTo(Rejection.INVALID_TRANSACTION_TIMEOUT);
+                .isEqualTo(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
         assertThat(ask(new Begin(ID, 0, null, 70L)).refusal())
-                .isEqualTo(Rejection.INVALID_TRANSACTION_TIMEOUT);
+                .isEqualTo(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
     }
 
     private <R> Asked<R> ask(TransactionRequest<R> request) {

@@ -6,10 +6,9 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a cluster of Kafka Connect is.
- *
- * @param url without a user, and without a slash at its end
- * @param authorization null where the workers ask for no user
+ * The address of a Kafka Connect cluster.
+ * @param url without credentials or a trailing slash
+ * @param authorization null if the workers require no authentication
  */
 public record ConnectAddress(String url, @Nullable String authorization) {
 
@@ -40,14 +39,14 @@ public record ConnectAddress(String url, @Nullable String authorization) {
                                         .encodeToString(user.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Without the value, in which a password may stand. */
+    /** Omits the value, which may contain a password. */
     private static IllegalArgumentException refusal() {
         return new IllegalArgumentException(
                 "taffrail.gateway.connect-url is invalid: use http://HOST:PORT, with commas between multiple"
                         + " addresses");
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return url;

@@ -26,8 +26,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The clusters of Kafka Connect that this gateway is set to show. Requests go to their addresses
- * alone: a browser names a cluster by its number.
+ * The Kafka Connect clusters that this gateway is configured to show. Requests go only to the
+ * configured addresses, because a browser selects a cluster by its index.
  */
 public final class ConnectClusters implements AutoCloseable {
 
@@ -52,9 +52,9 @@ public final class ConnectClusters implements AutoCloseable {
     }
 
     /**
-     * @param id its number, from 0
-     * @param problem why its connectors are not known; null where they are
-     * @param total how many connectors it has; up to 1,000 of them are listed
+     * @param id its zero-based index
+     * @param problem why its connectors are unknown, or null
+     * @param total the number of connectors, of which up to 1,000 are listed
      */
     public record ConnectCluster(
             int id,
@@ -63,7 +63,7 @@ public final class ConnectClusters implements AutoCloseable {
             int total,
             List<ConnectorView> connectors) {}
 
-    /** What can be done with a connector here. */
+    /** The operations on a connector that the dashboard supports. */
     public enum Change {
         PAUSE("PUT", "/pause"),
         RESUME("PUT", "/resume"),
@@ -79,7 +79,7 @@ public final class ConnectClusters implements AutoCloseable {
         }
     }
 
-    /** All clusters, asked at the same time. */
+    /** Queries all clusters concurrently. */
     public List<ConnectCluster> all() {
         List<CompletableFuture<ConnectCluster>> asked =
                 IntStream.range(0, addresses.size()).mapToObj(this::cluster).toList();
@@ -106,7 +106,7 @@ public final class ConnectClusters implements AutoCloseable {
     }
 
     /**
-     * @throws ProblemException when there is no such cluster, or it refuses
+     * @throws ProblemException if the cluster does not exist or rejects the request
      */
     public void change(int cluster, String connector, Change change, PlanRequest request) {
         if (cluster < 0 || cluster >= addresses.size()) {

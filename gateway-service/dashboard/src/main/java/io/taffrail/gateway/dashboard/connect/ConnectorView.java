@@ -10,11 +10,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A connector, without its settings, among which there are passwords.
- *
+ * A connector, without its settings, which may contain passwords.
  * @param type source or sink
- * @param plugin the class of the connector
- * @param state in Kafka's words, such as RUNNING
+ * @param plugin the connector class
+ * @param state as Kafka names it, such as RUNNING
  * @param worker the worker that runs the connector; null for none
  * @param trace why it has failed, with secrets masked
  */
@@ -30,7 +29,7 @@ public record ConnectorView(
     private static final String UNASSIGNED = "UNASSIGNED";
     private static final int TRACE_LETTERS_MAX = 16_000;
 
-    /** A part of a connector's work. */
+    /** A task of a connector. */
     public record TaskView(int id, String state, @Nullable String worker, @Nullable String trace) {}
 
     /**

@@ -1,4 +1,4 @@
-/** The connectors of Kafka Connect, as its workers tell them. Any thread may ask. */
+/** The status of Kafka Connect connectors, as reported by the workers. Usable on any thread. */
 @NullMarked
 package io.taffrail.gateway.dashboard.connect;
 

@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard.live;
 
 import io.taffrail.kernel.fault.Rejected;
 
-/** The updates of one view, shared by all of its viewers. Any thread; never blocks. */
+/** The updates of one view, shared by all of its viewers. Thread-safe and non-blocking. */
 interface LiveFeed {
 
     /** A subscription. Called under the lock of the feed, so it must not block. */
@@ -14,7 +14,7 @@ interface LiveFeed {
          */
         void update(String type, byte[] json);
 
-        /** The view does not exist, or exists no longer; the last call. */
+        /** The final call, if the view is unavailable or no longer exists. */
         void end(Rejected why);
     }
 
@@ -24,6 +24,6 @@ interface LiveFeed {
 
     boolean isUnwatched();
 
-    /** Builds the view again, unless that is still running. */
+    /** Rebuilds the view, unless a rebuild is in progress. */
     void refresh();
 }

@@ -6,7 +6,7 @@ import io.taffrail.gateway.dashboard.Dashboard;
 import io.taffrail.gateway.dashboard.ViewRights;
 import io.taffrail.kernel.access.Caller;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 public final class LiveFeeds {
 
     /**
-     * How many different views one gateway serves. Each keeps its last state: 1 MB for the largest
-     * page of topics, 8 MB for a topic of 10,000 partitions.
+     * The limit on distinct views per gateway. Each keeps its last state: 1 MB for the largest page
+     * of topics, 8 MB for a topic of 10,000 partitions.
      */
     static final int FEEDS_MAX = 200;
 
-    /** A page takes the connection for lost when it misses two beats. */
+    /** A page considers the connection lost after two missed heartbeats. */
     static final int BEAT_MS = 1_000;
 
     private final Dashboard dashboard;
@@ -36,8 +36,7 @@ public final class LiveFeeds {
 
     /**
      * A view as one caller sees it.
-     *
-     * @param viewer null for what all who may have the view see alike
+     * @param viewer null if all authorized callers see the same content
      */
     record View(Channel channel, @Nullable Caller viewer) {
 
@@ -52,7 +51,7 @@ public final class LiveFeeds {
         this.clock = clock;
     }
 
-    /** The bytes that wait for all clients together. */
+    /** The total bytes queued for all clients. */
     AtomicLong waitingBytes() {
         return waitingBytes;
     }
@@ -65,7 +64,10 @@ public final class LiveFeeds {
         sessions.remove(session);
     }
 
-    /** Subscribes a viewer; refuses it at once without the right, and at the limit of views. */
+    /**
+     * Subscribes a viewer. Rejects it immediately if it lacks the permission, or at the limit of
+     * views.
+     */
     void join(View view, CallerAccess caller, LiveFeed.Viewer viewer) {
         Rejected objection = ViewRights.objection(view.channel(), caller);
         if (objection != null) {
@@ -80,7 +82,7 @@ public final class LiveFeeds {
             if (isNew && feeds.size() >= FEEDS_MAX) {
                 viewer.end(
                         new Rejected(
-                                Rejection.THROTTLING_QUOTA_EXCEEDED,
+                                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                                 "this gateway has reached its limit of "
                                         + FEEDS_MAX
                                         + " open views: use another gateway, or retry later"));
@@ -88,7 +90,7 @@ public final class LiveFeeds {
             }
             feed = known == null ? feed(view, caller) : known;
             feeds.put(view, feed);
-            // Under the lock: a tick would remove a feed without viewers.
+            // Under the lock, because a tick would remove a feed without viewers.
             feed.join(viewer);
         }
         if (isNew) {

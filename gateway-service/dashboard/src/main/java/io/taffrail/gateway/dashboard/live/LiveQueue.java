@@ -9,16 +9,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outgoing frames of a client. Senders never block. The waiting bytes are limited, for each
- * client and for all together. A client that exceeds the limit gets nothing more, and is closed
- * with 1013 as soon as it reads again. Any thread; one at a time writes.
+ * The outgoing frames of a client. Senders never block. The queued bytes are limited per client and
+ * in total. A client that exceeds the limit gets no more frames, and is closed with 1013 as soon as
+ * it reads again. Thread-safe; one thread writes at a time.
  */
 final class LiveQueue {
 
     /** The first frame may be larger. */
     private static final long WAITING_BYTES_MAX = 4L << 20;
 
-    /** Above this sum, a client with waiting frames is too slow. */
+    /** Above this total, any client with queued frames counts as too slow. */
     static final long WAITING_BYTES_OF_ALL_MAX = 64L << 20;
 
     private static final int WAITING_MAX = 1_000;
@@ -43,7 +43,7 @@ final class LiveQueue {
     }
 
     /**
-     * @param waitingBytesOfAll the bytes that wait for all clients of the gateway
+     * @param waitingBytesOfAll the total bytes queued for all clients of the gateway
      */
     LiveQueue(Socket socket, AtomicLong waitingBytesOfAll) {
         this.socket = socket;

@@ -23,8 +23,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A WebSocket of the dashboard with several subscriptions, whose ids the client chooses.
- * Subscribing again under an id starts again with a snapshot.
+ * A dashboard WebSocket with several subscriptions, whose ids the client chooses. Subscribing again
+ * with the same id restarts with a snapshot.
  */
 final class LiveSession implements Session {
 
@@ -37,7 +37,7 @@ final class LiveSession implements Session {
     private final LiveQueue queue;
     private final Map<String, Subscription> running = new ConcurrentHashMap<>();
 
-    /** What the caller might do when the views were joined; they depend on it. */
+    /** The caller's permissions when the views were joined, on which they depend. */
     private volatile Access joinedWith;
 
     LiveSession(Socket socket, LiveFeeds feeds, CallerAccess caller, int subscriptionsMax) {
@@ -71,7 +71,9 @@ final class LiveSession implements Session {
             feeds.leave(view, this);
         }
 
-        /** The caller's rights have changed. What he alone sees follows them by itself. */
+        /**
+         * Handles a change of the caller's permissions. A per-caller view applies them by itself.
+         */
         synchronized void follow() {
             Rejected objection = ViewRights.objection(channel, caller);
             View now = View.of(channel, caller);
@@ -188,7 +190,7 @@ final class LiveSession implements Session {
         return caller.end();
     }
 
-    /** Sends a heartbeat, and follows changes of the caller's rights. One thread at a time. */
+    /** Sends a heartbeat, and applies changes of the caller's permissions. One thread at a time. */
     void beat(long nowMs) {
         Access now = caller.now();
         if (now != joinedWith) {

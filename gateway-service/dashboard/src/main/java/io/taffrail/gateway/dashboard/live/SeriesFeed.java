@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The new points of time series, shared by all viewers of the same series. The points before them
- * are not kept here.
+ * The new points of time series, shared by all viewers of the same series. Earlier points are not
+ * kept here.
  */
 final class SeriesFeed implements LiveFeed {
 
@@ -38,7 +38,7 @@ final class SeriesFeed implements LiveFeed {
     public synchronized void join(Viewer viewer) {
         SeriesView whole;
         do {
-            // All viewers must end at the same point, and a new one may come meanwhile.
+            // All viewers must end at the same point, and a new point may be added meanwhile.
             refresh();
             whole = dashboard.whole(channel);
         } while (!viewers.isEmpty() && whole.endMs() != endMs);

@@ -26,7 +26,7 @@ final class ViewFeed implements LiveFeed {
     private static final Logger LOG = LoggerFactory.getLogger(ViewFeed.class);
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** After this many consecutive failures, viewers are told that their data is stale. */
+    /** After this many consecutive failures, viewers are notified that their data is stale. */
     private static final int FAILURES_UNTIL_STALE = 3;
 
     private final Channel channel;
@@ -41,7 +41,7 @@ final class ViewFeed implements LiveFeed {
     private byte @Nullable [] staleNotice;
 
     /**
-     * @param caller who sees it; all viewers see the same
+     * @param caller the permissions with which the view is built for all viewers
      */
     ViewFeed(Channel channel, CallerAccess caller, Dashboard dashboard) {
         this.channel = channel;
@@ -117,7 +117,7 @@ final class ViewFeed implements LiveFeed {
 
     private void publish(JsonNode now) {
         if (staleNotice != null) {
-            // A snapshot tells viewers that their data is current again.
+            // A snapshot signals to viewers that their data is current again.
             viewers.replaceAll((_, _) -> false);
             staleNotice = null;
         }
@@ -143,7 +143,10 @@ final class ViewFeed implements LiveFeed {
         }
     }
 
-    /** Keeps viewers that have a snapshot, unless the resource or their right to it is gone. */
+    /**
+     * Keeps viewers that have a snapshot, unless the resource was deleted or their permission
+     * revoked.
+     */
     private void refuse(Rejected why) {
         boolean isGone =
                 switch (why.reason()) {

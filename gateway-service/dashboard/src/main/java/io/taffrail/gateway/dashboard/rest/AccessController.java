@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Says whether a user may do something, and why. */
+/** Explains whether a user is authorized for an operation. */
 @RestController
 @RequestMapping(path = "/ui/v1", produces = "application/json")
 @Tag(name = "dashboard")
@@ -28,13 +28,13 @@ public final class AccessController {
     }
 
     /**
-     * @param why a sentence for people
-     * @param acls the ACLs that decide, as {@code User:alice may READ topic orders}; those about
-     *     the resource when none decides
+     * @param why an explanation for display
+     * @param acls the deciding ACLs, as {@code User:alice may READ topic orders}; if none decides,
+     * all ACLs of the resource
      */
     public record Answer(boolean isAllowed, String why, List<String> acls) {}
 
-    /** Whether a user may do that now, and by which ACLs. */
+    /** Returns whether a user is currently authorized, and by which ACLs. */
     @GetMapping("/access")
     Answer access(
             @Parameter(description = "the user name as in an ACL, without the User: prefix")

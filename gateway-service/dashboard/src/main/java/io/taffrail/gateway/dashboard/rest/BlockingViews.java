@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Gets a view for a request that blocks until it is there. */
+/** Builds a view for an HTTP request, blocking until it is ready. */
 public final class BlockingViews {
 
     /** Longer than the timeouts of the requests to other nodes. */
@@ -30,7 +30,7 @@ public final class BlockingViews {
     }
 
     /**
-     * @throws ProblemException when the resource does not exist, or no node answers
+     * @throws ProblemException if the resource does not exist, or no node responds
      */
     <T> T get(Channel channel, Class<T> view) {
         try {

@@ -28,10 +28,10 @@ public final class ConnectorsController {
         this.clusters = clusters;
     }
 
-    /** No clusters where the setting is empty. */
+    /** The list is empty if the setting is. */
     public record Connectors(List<ConnectCluster> clusters) {}
 
-    /** Connectors with their tasks, and why something has failed. */
+    /** Lists the connectors with their tasks and failure causes. */
     @GetMapping
     Connectors connectors() {
         return new Connectors(clusters.all());

@@ -77,7 +77,7 @@ public final class DashboardController {
         return views.get(new Channel.Group(group), GroupDetail.class);
     }
 
-    /** Open transactions, and what they hold back from readers. */
+    /** Open transactions, and the records that they block. */
     @GetMapping("/transactions")
     TransactionPage transactions() {
         return views.get(new Channel.Transactions(), TransactionPage.class);

@@ -10,7 +10,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Applies the handlers of the administration API to the dashboard's controllers. */
+/** Applies the exception handlers of the admin API to the dashboard's controllers. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 @RestControllerAdvice(basePackageClasses = DashboardFailures.class)
 public final class DashboardFailures extends Failures {

@@ -64,7 +64,10 @@ public final class SampleController {
         return answer(() -> keys.sample(topic, records), topic);
     }
 
-    /** A schema that the newest records of a topic fit, to be registered or changed first. */
+    /**
+     * Suggests a schema that matches the newest records of a topic. It can be edited before it is
+     * registered.
+     */
     @GetMapping("/topics/{topic}/schema-suggestion")
     SuggestedSchema schemaSuggestion(
             @PathVariable("topic") String topic,

@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Answers statements in SQL over the records of topics. While one runs for long, blanks go out,
- * which show whether the client is still there.
+ * Runs SQL queries over the records of topics. During a long query, it sends spaces to detect
+ * whether the client has disconnected.
  */
 @RestController
 @RequestMapping(path = "/ui/v1", produces = "application/json")
@@ -35,7 +35,7 @@ public final class SqlController {
     private static final long RECORDS_MAX = 1_000_000;
     private static final int STATEMENT_CHARS_MAX = 100_000;
 
-    /** A refusal has a status of its own only until the first blank. */
+    /** An error can set the HTTP status only until the first space is sent. */
     private static final long FIRST_BLANK_MS = 5_000;
 
     private static final long BLANK_MS = 500;
@@ -47,16 +47,15 @@ public final class SqlController {
     }
 
     /**
-     * What is asked.
-     *
-     * @param sql one statement that reads
-     * @param maxRecords how many of its newest records are read of each topic; 0 for all
+     * A query request.
+     * @param sql a single read-only statement
+     * @param maxRecords how many of each topic's newest records to read; 0 for all
      */
     public record Question(
             @Nullable String sql, @JsonProperty("max_records") @Nullable Long maxRecords)
             implements StrictRequest {}
 
-    /** The answer has columns, rows and what was not read. */
+    /** The response has the columns, the rows, and notes on the records that were not read. */
     @PostMapping("/sql")
     @Operation(summary = "Run a SQL query over topics as tables")
     void sql(
@@ -123,7 +122,7 @@ public final class SqlController {
                 response.getOutputStream().write(' ');
                 response.flushBuffer();
             } catch (IOException e) {
-                // The client has gone.
+                // The client has disconnected.
                 return;
             }
             answer = running.await(BLANK_MS);

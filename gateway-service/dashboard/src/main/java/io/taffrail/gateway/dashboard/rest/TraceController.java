@@ -45,7 +45,10 @@ public final class TraceController {
         this.clock = clock;
     }
 
-    /** The body is the record; key, partition and headers as at {@code /topics/{topic}/records}. */
+    /**
+     * The body is the record's value. The key, partition and headers are passed as for {@code
+     * /topics/{topic}/records}.
+     */
     @PostMapping("/topics/{topic}/follow")
     @Operation(summary = "Append a record and trace its steps")
     @ApiResponse(

@@ -1,4 +1,4 @@
-/** The HTTP API of the dashboard, on the threads of the web server, which block. */
+/** The HTTP API of the dashboard. It blocks the web server's request threads. */
 @NullMarked
 package io.taffrail.gateway.dashboard.rest;
 

@@ -29,7 +29,7 @@ final class BatchCount {
     private long bytesLeft = BYTES_MAX;
 
     /**
-     * @param reader of committed records
+     * @param reader a {@code read_committed} reader
      * @param borders for each partition, the offsets at which the intervals begin and end
      * @param records receives the count of each interval
      */
@@ -103,7 +103,8 @@ final class BatchCount {
     }
 
     /**
-     * Returns false if a border splits a compacted batch, whose header does not list its offsets.
+     * Returns false if an interval boundary splits a compacted batch, whose header does not list
+     * its offsets.
      */
     private boolean add(BatchHeader batch, long[] borders) {
         long span = batch.nextOffset() - batch.baseOffset();

@@ -21,7 +21,7 @@ public final class KeySampler {
     private final KnownSchemas schemas;
 
     /**
-     * @param schemas that keys may have
+     * @param schemas the schemas that keys may use
      */
     public KeySampler(NewestRecords newest, KnownSchemas schemas) {
         this.newest = newest;
@@ -29,9 +29,8 @@ public final class KeySampler {
     }
 
     /**
-     * Takes two seconds at most.
-     *
-     * @param recordsMax how many records to read at most, from 1 to {@link #RECORDS_MAX}
+     * Takes at most two seconds.
+     * @param recordsMax the number of records to read, from 1 to {@link #RECORDS_MAX}
      */
     public Answer<KeySample> sample(String topic, int recordsMax) throws InterruptedException {
         var tally = new KeyTally(DataDecoder.ofKeys(schemas, topic));

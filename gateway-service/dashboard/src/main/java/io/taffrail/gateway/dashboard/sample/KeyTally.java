@@ -17,10 +17,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Counts records by key. Its size grows with the keys; the caller limits them. One thread. */
+/**
+ * Counts records by key. Its size grows with the number of keys, which the caller limits. Not
+ * thread-safe.
+ */
 final class KeyTally {
 
-    /** Longer keys are cut. */
+    /** Longer keys are truncated. */
     static final int KEY_BYTES_MAX = 256;
 
     private final Map<ByteBuffer, Count> byKey = new HashMap<>();
@@ -32,7 +35,7 @@ final class KeyTally {
     private long newestMs = Long.MIN_VALUE;
 
     /**
-     * @param schemas reads keys that have one
+     * @param schemas decodes keys that have a schema
      */
     KeyTally(DataDecoder schemas) {
         this.schemas = schemas;
@@ -50,7 +53,7 @@ final class KeyTally {
 
     /**
      * @param key copied, so the caller may reuse its buffer
-     * @param record whose headers may name the key's schema
+     * @param record the record, whose headers may name the key's schema
      */
     void add(
             int partition,
@@ -106,7 +109,7 @@ final class KeyTally {
         return records == 0 ? null : newestMs;
     }
 
-    /** The keys with the most records; with equal numbers, those with more bytes first. */
+    /** The keys with the most records. Ties are sorted by descending size. */
     List<KeyShare> top(int count) {
         Comparator<Map.Entry<ByteBuffer, Count>> most =
                 Comparator.comparingInt(each -> each.getValue().records);
@@ -135,7 +138,7 @@ final class KeyTally {
                 List.copyOf(count.partitions));
     }
 
-    /** Cuts text between two characters. */
+    /** Truncates text at a character boundary. */
     private static int shownBytes(byte[] key, boolean isText) {
         int end = KEY_BYTES_MAX;
         while (isText && (key[end] & 0xC0) == 0x80) {

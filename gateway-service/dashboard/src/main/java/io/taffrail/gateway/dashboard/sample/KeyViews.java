@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON views of a sample of keys. Offsets are text. */
+/** JSON views of a sample of keys. Offsets are strings. */
 public final class KeyViews {
 
     private KeyViews() {}
@@ -12,14 +12,14 @@ public final class KeyViews {
     /**
      * @param recordsMax the limit of records to read
      * @param records how many were read
-     * @param bytes of their keys and values
+     * @param bytes the size of their keys and values
      * @param withoutKey how many records have no key
      * @param distinctKeys how many different keys there are
-     * @param oldestMs the earliest timestamp, in ms since 1970; null without a record
+     * @param oldestMs the earliest timestamp, in epoch milliseconds; null without a record
      * @param newestMs the latest timestamp; null without a record
      * @param whole whether the sample has all records of the topic
-     * @param stopped the limit that ended the sample early: {@code time} or {@code bytes}; else
-     *     null
+     * @param stopped the limit that ended the sample early: {@code time} or {@code bytes};
+     * otherwise null
      * @param top the keys with the most records, the most frequent first
      */
     public record KeySample(
@@ -38,11 +38,11 @@ public final class KeyViews {
             Map<Integer, SampledPartition> partitionsById) {}
 
     /**
-     * @param key as text, or as base64 when it is no UTF-8; cut after {@value
-     *     KeyTally#KEY_BYTES_MAX} bytes
+     * @param key as text, or as base64 if it is not UTF-8; truncated after {@value
+     * KeyTally#KEY_BYTES_MAX} bytes
      * @param encoding {@code text} or {@code base64}
-     * @param cut whether the key is longer
-     * @param bytes of keys and values
+     * @param cut whether the key was truncated
+     * @param bytes the size of the keys and values
      * @param partitions the partitions with this key; records in different partitions have no order
      */
     public record KeyShare(
@@ -54,10 +54,10 @@ public final class KeyViews {
             List<Integer> partitions) {}
 
     /**
-     * @param startOffset of the log; null when unknown, like the other offsets
-     * @param endOffset of the log, excluded
+     * @param startOffset the log start offset; null if unknown, like the other offsets
+     * @param endOffset the end of the log, exclusive
      * @param fromOffset the start of the sample
-     * @param toOffset the end of the sample, excluded
+     * @param toOffset the end of the sample, exclusive
      * @param records how many were read from this partition
      * @param problem why reading stopped early, or null
      */

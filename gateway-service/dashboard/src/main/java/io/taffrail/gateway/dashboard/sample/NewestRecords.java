@@ -10,7 +10,7 @@ import io.taffrail.gateway.link.ReadCursor;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.gateway.schema.KnownSchemas;
 import io.taffrail.gateway.stream.FetchedChunk;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import io.taffrail.protocol.records.BatchReader;
@@ -25,8 +25,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the newest records of a topic, from each partition in proportion to its size: equal numbers
- * would overstate what quiet partitions have.
+ * Reads the newest records of a topic, from each partition in proportion to its size. Equal numbers
+ * would over-represent quiet partitions.
  */
 public final class NewestRecords {
 
@@ -34,7 +34,7 @@ public final class NewestRecords {
     private static final long BYTES_MAX = 32L << 20;
     private static final int FETCH_BYTES = 256 * 1024;
 
-    /** How many samples run at a time: each may hold {@link #BYTES_MAX} of its records. */
+    /** The limit on concurrent samples. Each may hold {@link #BYTES_MAX} of records. */
     private static final int SAMPLES_MAX = 2;
 
     private final ClusterMetadata metadata;
@@ -48,34 +48,32 @@ public final class NewestRecords {
         this.clock = clock;
     }
 
-    /** Sees each record; the reader stands on it. */
+    /** Receives each record, with the reader positioned on it. */
     @FunctionalInterface
     interface Taker {
         void take(int partition, BatchReader record);
     }
 
     /**
-     * What was read of a topic.
-     *
-     * @param stopped the limit that ended it early: {@code time} or {@code bytes}; else null
+     * The result of sampling a topic.
+     * @param stopped the limit that ended it early: {@code time} or {@code bytes}; otherwise null
      */
     record Sample(List<SampledPart> parts, @Nullable String stopped, long tookMs) {}
 
     /**
-     * Takes two seconds at most.
-     *
-     * @param recordsMax how many records to read at most
+     * Takes at most two seconds.
+     * @param recordsMax the maximum number of records to read
      */
     Answer<Sample> read(String topic, int recordsMax, Taker taker) throws InterruptedException {
         TopicImage image = metadata.image().topic(topic);
         if (image == null) {
             return Answer.refused(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic " + topic + " does not exist: list the topics at /ui/v1/topics");
         }
         if (!places.tryAcquire()) {
             return Answer.refused(
-                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     SAMPLES_MAX + " samples are already running: retry in 2 s");
         }
         try {
@@ -107,7 +105,7 @@ public final class NewestRecords {
             LogBounds bounds = inTime(LogBounds.of(reader, partitions));
             if (bounds == null) {
                 return Answer.refused(
-                        Rejection.REQUEST_TIMED_OUT,
+                        ErrorCode.REQUEST_TIMED_OUT,
                         "the leaders of " + topic.name() + " did not respond within 2 s: retry");
             }
             List<SampledPart> parts =
@@ -120,9 +118,8 @@ public final class NewestRecords {
         }
 
         /**
-         * Reads the partitions in turn, so that a stopped sample has records of all.
-         *
-         * @return what stopped it early, or null
+         * Reads the partitions round-robin, so that a sample that stops early has records of all.
+         * @return the limit that stopped it early, or null
          */
         private @Nullable String readAll(List<SampledPart> parts) throws InterruptedException {
             List<SampledPart> open = new ArrayList<>(parts);
@@ -176,7 +173,7 @@ public final class NewestRecords {
             }
         }
 
-        /** The answer, or null when the time of the sample is over. */
+        /** The future's result, or null if the sample's time limit is reached. */
         private <T> @Nullable T inTime(CompletableFuture<T> answer) throws InterruptedException {
             long leftNs = TIME_NS_MAX - (clock.nanoTime() - beganNs);
             try {

@@ -30,7 +30,7 @@ final class SampledPart {
         return startOffset == null || endOffset == null ? 0 : endOffset - startOffset;
     }
 
-    /** Sets where its sample begins, in proportion to its length. */
+    /** Sets the start of the partition's sample, in proportion to its length. */
     void begin(double total, int recordsMax) {
         if (startOffset != null && endOffset != null) {
             long fair =

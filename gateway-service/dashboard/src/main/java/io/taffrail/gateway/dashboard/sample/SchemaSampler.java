@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Suggests a schema for the values of a topic by its newest records. */
+/** Suggests a schema for a topic's values, based on its newest records. */
 public final class SchemaSampler {
 
     private static final int RECORDS_MAX = 1_000;
 
-    /** A record takes many times its size while it is read, and all are checked at the end. */
+    /** Parsing a record takes many times its size, and all records are kept for a final check. */
     private static final int RECORD_BYTES_MAX = 1 << 20;
 
     private static final int BYTES_MAX = 16 << 20;
@@ -34,19 +34,17 @@ public final class SchemaSampler {
     }
 
     /**
-     * A schema in the form in which the registry takes it.
-     *
-     * @param records how many it was made from
-     * @param notes what the suggestion is not sure of
+     * A schema in the format that the registry accepts.
+     * @param records the number of records that it was inferred from
+     * @param notes the uncertainties of the suggestion
      */
     public record SuggestedSchema(
             String topic, String schemaType, String schema, int records, List<String> notes) {}
 
     /**
-     * Takes about two seconds at most.
-     *
-     * @param wanted the language, or null for the one that suits the records
-     * @throws NoSuggestion when the records do not show any schema
+     * Takes at most about two seconds.
+     * @param wanted the schema type, or null for the one that suits the records
+     * @throws NoSuggestion if no schema can be inferred from the records
      */
     public Answer<SuggestedSchema> suggest(String topic, @Nullable SchemaType wanted)
             throws InterruptedException, NoSuggestion {
@@ -66,7 +64,7 @@ public final class SchemaSampler {
                         topic, found.type().name(), found.text(), found.records(), notes));
     }
 
-    /** The values that were read, and those that say nothing. */
+    /** Collects the usable values, and counts the skipped ones. */
     private static final class Values {
 
         private final Inference inference = new Inference();

@@ -5,7 +5,7 @@ import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,23 +39,22 @@ public final class VolumeCounter {
     }
 
     /**
-     * @param fromMs the start of the first interval, in ms since 1970
+     * @param fromMs the start of the first interval, in epoch milliseconds
      * @param bucketMs the length of an interval; the last one may be shorter
-     * @param records of each interval, oldest first. The border between two intervals is the first
-     *     offset with a timestamp at or after it (KIP-79), so records with timestamps out of order
-     *     may be counted in a neighbouring interval
-     * @param unknown partitions without an answer; they are not counted
+     * @param records the count for each interval, oldest first. The boundary between two intervals
+     * is the first offset with a timestamp at or after it (KIP-79), so records with out-of-order
+     * timestamps may be counted in a neighbouring interval
+     * @param unknown partitions without a response, which are not counted
      * @param exact false if the counts are differences of offsets, which include transaction
-     *     markers, and aborted and compacted records
+     * markers, and aborted and compacted records
      */
     public record Volume(
             long fromMs, long bucketMs, List<Long> records, List<Integer> unknown, boolean exact) {}
 
     /**
-     * Looks up the offsets at each border.
-     *
-     * @param fromMs in ms since 1970
-     * @param toMs excluded, and above {@code fromMs}
+     * Looks up the offsets at each interval boundary.
+     * @param fromMs in epoch milliseconds
+     * @param toMs exclusive, and greater than {@code fromMs}
      * @param bucketsMax from 1 to {@link #BUCKETS_MAX}; there may be fewer
      */
     public CompletableFuture<Answer<Volume>> count(
@@ -64,7 +63,7 @@ public final class VolumeCounter {
         if (topic == null) {
             return CompletableFuture.completedFuture(
                     Answer.refused(
-                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic " + name + " does not exist: list the topics at /ui/v1/topics"));
         }
         List<TopicPartition> partitions =
@@ -113,7 +112,7 @@ public final class VolumeCounter {
             }
             known.put(partition, offsets);
             for (int bucket = 0; bucket < records.length; bucket++) {
-                // An end offset may be lower when another leader answered.
+                // A later offset may be lower if a different leader responded.
                 records[bucket] += Math.max(0, offsets[bucket + 1] - offsets[bucket]);
             }
         }

@@ -1,6 +1,6 @@
 /**
- * Samples of a topic, read on request only and limited in records, bytes and time. On the thread of
- * the caller, which blocks. Does not depend on HTTP or WebSocket.
+ * Samples of a topic, read only on request and limited in records, bytes and time. Sampling blocks
+ * the caller's thread. Does not depend on HTTP or WebSocket.
  */
 @NullMarked
 package io.taffrail.gateway.dashboard.sample;

@@ -3,8 +3,8 @@ package io.taffrail.gateway.dashboard.series;
 import java.util.Arrays;
 
 /**
- * The last points of a series at one resolution. Its array grows with the points, up to four bytes
- * for each. Points are addressed by the number of their step since 1970.
+ * The latest points of a series at one resolution, in an array that grows as needed, at four bytes
+ * per point. Points are addressed by their step number since the epoch.
  */
 final class Ring {
 
@@ -22,8 +22,9 @@ final class Ring {
     }
 
     /**
-     * Adds the point of a step. Skipped steps have no value, except for a single one, which a late
-     * timer causes: it gets the same value. Steps before the last one are ignored.
+     * Adds the point of a step. Skipped steps have no value, except that a single skipped step,
+     * which a late timer causes, gets the same value. A step that is not after the last one is
+     * ignored.
      */
     void put(long step, float value) {
         if (firstStep == NONE) {

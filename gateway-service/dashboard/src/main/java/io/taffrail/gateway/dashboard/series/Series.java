@@ -75,7 +75,7 @@ final class Series {
         return folded.ring;
     }
 
-    /** When the series was last active, in milliseconds since 1970. */
+    /** When the series was last active, in epoch milliseconds. */
     long activeMs() {
         return activeMs;
     }

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All series of a gateway, by name. Each takes up to 73 kB (18,180 points of four bytes), so {@link
- * #SERIES_MAX} of them take 30 MB. At the limit a new series replaces the one that has been idle
- * for the longest time; without an idle one it is not kept.
+ * #SERIES_MAX} of them take 30 MB. At the limit, a new series replaces the one that has been idle
+ * the longest, or is dropped if none is idle.
  *
- * <p>Series are kept in memory only. Any thread.
+ * <p>Series are kept in memory only. Thread-safe.
  */
 public final class SeriesBook {
 
@@ -30,19 +30,18 @@ public final class SeriesBook {
 
     /**
      * Time series.
-     *
-     * @param endMs the end of the last point, in milliseconds since 1970
+     * @param endMs the end of the last point, in epoch milliseconds
      * @param series the points of each, oldest first, all of the same length; null for a missing
-     *     one
+     * point
      */
     public record SeriesView(long stepMs, long endMs, Map<String, List<@Nullable Double>> series) {}
 
-    /** Sets the time of the next points; it never goes back. */
+    /** Sets the time of the next points, which never decreases. */
     public synchronized void begin(long timeMs) {
         nowMs = Math.max(nowMs, timeMs);
     }
 
-    /** Ends the points of that time and makes them readable. */
+    /** Completes the points of the current time and makes them readable. */
     public synchronized void end() {
         series.values().forEach(each -> each.closeBefore(nowMs));
         knownMs = nowMs;
@@ -95,9 +94,9 @@ public final class SeriesBook {
         return new TreeSet<>(series.keySet());
     }
 
-    /** The end of the last point of all series, in milliseconds since 1970. */
+    /** The end of the last point of all series, in epoch milliseconds. */
     public synchronized long endMs(Resolution resolution) {
-        // A step has a point when it is over.
+        // A step has a point only once it has ended.
         return resolution.step(knownMs) * resolution.stepMs();
     }
 

@@ -1,6 +1,6 @@
 /**
- * Time series in rings of fixed length. Pure, with the time as a parameter. One thread writes;
- * reads copy the points under the lock of the book.
+ * Time series in ring buffers of fixed length. Pure, with the time as a parameter. One thread
+ * writes, and readers copy the points under a lock.
  */
 @NullMarked
 package io.taffrail.gateway.dashboard.series;

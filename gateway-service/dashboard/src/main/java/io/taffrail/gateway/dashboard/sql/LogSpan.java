@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * The records of some partitions between two offsets of each.
- *
+ * An offset range in each of several partitions.
  * @param starts the first offsets
- * @param ends the offsets behind the last ones
+ * @param ends the end offsets, exclusive
  */
 record LogSpan(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
 
@@ -23,12 +22,12 @@ record LogSpan(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends)
         return Math.max(0, ends.getOrDefault(partition, 0L) - start(partition));
     }
 
-    /** How many offsets there are. */
+    /** The total number of offsets. */
     long records() {
         return ends.keySet().stream().mapToLong(this::records).sum();
     }
 
-    /** The same ends with other starts, which are not before these. */
+    /** A span with the same ends and the given starts, which are never before the current ones. */
     LogSpan from(ToLongFunction<TopicPartition> start) {
         Map<TopicPartition, Long> later = new HashMap<>();
         ends.keySet()
@@ -42,7 +41,8 @@ record LogSpan(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends)
     }
 
     /**
-     * About so many of the newest records: each partition keeps the same share, and at least one.
+     * Approximately the given number of newest records. Each partition keeps the same fraction, and
+     * at least one record.
      */
     LogSpan newest(long recordsMax) {
         double share = (double) recordsMax / Math.max(1, records());

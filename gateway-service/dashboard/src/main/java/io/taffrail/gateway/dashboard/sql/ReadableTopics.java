@@ -17,7 +17,7 @@ import io.taffrail.kernel.access.Access;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.schema.format.TypeDescription;
 import io.taffrail.sql.RecordParts;
@@ -42,19 +42,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topics as one user may read them, each with the committed records that it has when the statement
- * opens it. For one statement, on its thread.
+ * The topics that one user may read, each with the records that are committed when the statement
+ * opens it. One instance per statement, used on its thread.
  */
 final class ReadableTopics implements Topics {
 
-    /** How many of the newest records show what columns a topic has. */
+    /** The number of newest records from which a topic's columns are inferred. */
     private static final int SAMPLE_RECORDS = 1_000;
 
-    /** Fewer records show them too, where they are large. */
+    /** Fewer records are sampled if they are large. */
     private static final int SAMPLE_BYTES_MAX = 8 << 20;
 
     static final Rejected STOPPED =
-            new Rejected(Rejection.REQUEST_TIMED_OUT, "the statement was cancelled");
+            new Rejected(ErrorCode.REQUEST_TIMED_OUT, "the statement was cancelled");
 
     private final Logs logs;
     private final CallerAccess caller;
@@ -64,14 +64,13 @@ final class ReadableTopics implements Topics {
     private @Nullable Set<String> names;
 
     /**
-     * What is read from.
-     *
-     * @param reader for committed records
+     * The cluster clients to read with.
+     * @param reader a {@code read_committed} reader
      */
     record Logs(ClusterMetadata metadata, PartitionReader reader, Searches searches) {}
 
     /**
-     * @param recordsMax how many of its newest records are read of each topic; 0 for all
+     * @param recordsMax how many of each topic's newest records to read; 0 for all
      */
     ReadableTopics(Logs logs, CallerAccess caller, long recordsMax) {
         this.logs = logs;
@@ -79,12 +78,12 @@ final class ReadableTopics implements Topics {
         this.recordsMax = recordsMax;
     }
 
-    /** How many records the engine was given. */
+    /** The number of records passed to the engine. */
     long recordsRead() {
         return recordsRead.sum();
     }
 
-    /** What was not read, in words. */
+    /** Notes on the records that were not read. */
     List<String> notes() {
         return notes;
     }
@@ -104,7 +103,7 @@ final class ReadableTopics implements Topics {
         return known;
     }
 
-    /** As in Kafka, only those who may read a topic learn whether there is one. */
+    /** As in Kafka, only a user who may read a topic learns whether it exists. */
     @Override
     public void onUnknown(String name) {
         refuse(caller.objection(Operation.READ, ResourceKind.TOPIC, name));
@@ -130,7 +129,7 @@ final class ReadableTopics implements Topics {
         if (image == null) {
             throw new StatementRefused(
                     new Rejected(
-                            Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                             "topic " + topic + " was just deleted"));
         }
         List<TopicPartition> partitions =
@@ -164,9 +163,9 @@ final class ReadableTopics implements Topics {
     }
 
     /**
-     * From the ends of the log, whatever is read of it: a statement about an hour without records
-     * has columns too. Offsets without records, such as the ends of transactions, make it look
-     * further back.
+     * Samples the end of the log regardless of the statement's range, so that a query of an empty
+     * time range still has columns. Searches further back if it finds only offsets without records,
+     * such as transaction markers.
      */
     private List<TopicRecord> newest(LogSpan all, ReadRight right) {
         long span = Math.max(1, SAMPLE_RECORDS / Math.max(1, all.ends().size()));
@@ -266,7 +265,7 @@ final class ReadableTopics implements Topics {
         private final ReadRight right;
 
         /**
-         * @param span what the statement reads of all
+         * @param span the part of the log that the statement reads
          */
         OpenedLog(String topic, LogSpan all, LogSpan span, ReadRight right) {
             this.topic = topic;
@@ -301,7 +300,10 @@ final class ReadableTopics implements Topics {
             return span.records();
         }
 
-        /** The engine has one thread here, which reads all; another one would find nothing left. */
+        /**
+         * The engine has one thread here, whose reader gets the whole span. Any additional reader
+         * gets an empty one.
+         */
         @Override
         public Supplier<RecordReader> scan(RecordParts parts) {
             var left = new AtomicReference<>(span);

@@ -1,7 +1,7 @@
 package io.taffrail.gateway.dashboard.sql;
 
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.OwnProcess;
 import io.taffrail.sql.SqlFailure;
 import io.taffrail.sql.process.EngineEnded;
@@ -15,12 +15,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One statement until its answer is there. Any thread may wait for it or end it. */
+/** A statement in progress. Any thread may wait for it or cancel it. */
 public final class RunningStatement {
 
     private static final int TIME_S_MAX = 60;
 
-    /** A statement that reads ends at once. One that computes does not, and its engine is ended. */
+    /**
+     * A statement that is reading stops immediately. One that is computing does not, so its engine
+     * is killed after this time.
+     */
     private static final int END_S_MAX = 1;
 
     private final ReadableTopics topics;
@@ -29,7 +32,7 @@ public final class RunningStatement {
             new CompletableFuture<Answer<SqlAnswer>>()
                     .completeOnTimeout(
                             Answer.refused(
-                                    Rejection.REQUEST_TIMED_OUT,
+                                    ErrorCode.REQUEST_TIMED_OUT,
                                     "the query timed out after "
                                             + TIME_S_MAX
                                             + " s: limit it with max_records or a condition on timestamp, or run it with taffrail sql"),
@@ -37,7 +40,7 @@ public final class RunningStatement {
                             TimeUnit.SECONDS);
     private boolean isCancelled;
 
-    /** What there is to end; null before and after. */
+    /** The engine and thread to stop on cancellation; null while the statement is not executing. */
     private @Nullable Work work;
 
     private record Work(EngineProcess engine, Thread reader) {}
@@ -48,9 +51,8 @@ public final class RunningStatement {
     }
 
     /**
-     * Runs it to its end on the calling thread.
-     *
-     * @param leave gives its place to the next one, before the answer is known
+     * Runs the statement on the calling thread.
+     * @param leave releases the statement's permit, before the result is published
      */
     void run(String sql, Runnable leave) {
         Answer<SqlAnswer> found;
@@ -85,10 +87,10 @@ public final class RunningStatement {
         } catch (StatementRefused e) {
             return Answer.refused(e.why());
         } catch (EngineEnded e) {
-            return Answer.refused(Rejection.BROKER_NOT_AVAILABLE, String.valueOf(e.getMessage()));
+            return Answer.refused(ErrorCode.BROKER_NOT_AVAILABLE, String.valueOf(e.getMessage()));
         } catch (SqlFailure e) {
             return Answer.refused(
-                    Rejection.INVALID_REQUEST, explained(String.valueOf(e.getMessage())));
+                    ErrorCode.INVALID_REQUEST, explained(String.valueOf(e.getMessage())));
         }
     }
 
@@ -113,9 +115,8 @@ public final class RunningStatement {
     }
 
     /**
-     * Waits for the answer.
-     *
-     * @return null when there is none in that time
+     * Waits for the result.
+     * @return null on timeout
      */
     public @Nullable Answer<SqlAnswer> await(long waitMs) throws InterruptedException {
         try {
@@ -127,7 +128,7 @@ public final class RunningStatement {
         }
     }
 
-    /** Ends it, also when its time is over; nothing happens to one that has ended by itself. */
+    /** Cancels the statement, including after a timeout. Has no effect on one that has finished. */
     public synchronized void cancel() {
         isCancelled = true;
         if (work != null) {

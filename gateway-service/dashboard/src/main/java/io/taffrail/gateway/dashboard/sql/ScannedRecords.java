@@ -24,12 +24,12 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a part of a topic as a search does that finds every record. */
+/** Reads a range of a topic, as a search that matches every record. */
 final class ScannedRecords implements RecordReader, Findings {
     /** Each header becomes an object, which is far larger than its bytes. */
     private static final int HEADERS_MAX = 100_000;
 
-    /** Few fetched bytes may unpack to many. */
+    /** A small fetch may decompress to many bytes. */
     private static final int PORTION_BYTES_MAX = 8 << 20;
 
     private final Search search;
@@ -50,8 +50,8 @@ final class ScannedRecords implements RecordReader, Findings {
     private @Nullable Consumer<Map<TopicPartition, Long>> onEnd;
 
     /**
-     * @param count of the records that were read
-     * @param onEnd gets the first offset of each partition that was not read, if the scan completes
+     * @param count counts the records that were read
+     * @param onEnd receives the first unread offset of each partition, if the scan completes
      */
     ScannedRecords(
             Search search,
@@ -91,7 +91,7 @@ final class ScannedRecords implements RecordReader, Findings {
         return portion;
     }
 
-    /** How much memory the last records take. */
+    /** The memory used by the last returned records. */
     long portionBytes() {
         return portionBytes;
     }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The answer to a statement, as a client gets it. */
+/** The result of a statement, in the format of the HTTP response. */
 public final class SqlAnswer {
 
     private final JsonAnswer found;
@@ -22,7 +22,7 @@ public final class SqlAnswer {
     /**
      * @param more whether there are more rows
      * @param records how many were read
-     * @param notes what was not read, and what did not fit
+     * @param notes warnings about data that was not read or did not fit
      */
     record End(boolean more, long records, List<String> notes) {}
 
@@ -35,12 +35,12 @@ public final class SqlAnswer {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** How much of the answer is rows. */
+    /** The size of the rows in the response. */
     public long rowBytes() {
         return found.rows().length;
     }
 
-    /** One object, on a line of its own. */
+    /** Writes one JSON object, followed by a line break. */
     public void writeTo(OutputStream out) throws IOException {
         JsonMapper json = JsonMapper.shared();
         List<Column> columns =
@@ -52,7 +52,7 @@ public final class SqlAnswer {
         out.write(ascii(",\"rows\":["));
         out.write(found.rows());
         out.write(ascii("],"));
-        // The members of this object are the last ones of the answer.
+        // Appends this object's fields as the last fields of the response.
         byte[] last = json.writeValueAsBytes(end);
         out.write(last, 1, last.length - 1);
         out.write('\n');

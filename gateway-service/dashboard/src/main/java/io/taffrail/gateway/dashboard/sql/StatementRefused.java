@@ -2,7 +2,7 @@ package io.taffrail.gateway.dashboard.sql;
 
 import io.taffrail.kernel.fault.Rejected;
 
-/** Ends a statement with a refusal. It has no stack trace. */
+/** Aborts a statement with a rejection. It has no stack trace. */
 final class StatementRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -7,11 +7,13 @@ import io.taffrail.gateway.link.ClusterMetadata;
 import io.taffrail.gateway.link.Isolation;
 import io.taffrail.gateway.link.PartitionReader;
 import io.taffrail.gateway.search.Searches;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.sql.process.EngineProcesses;
 import java.util.concurrent.Semaphore;
 
-/** Runs statements, a few at a time: each may take its share of memory, and one processor. */
+/**
+ * Runs a limited number of statements concurrently. Each may use its share of memory and one CPU.
+ */
 public final class Statements implements AutoCloseable {
 
     public static final int RUNNING_MAX = 2;
@@ -21,9 +23,9 @@ public final class Statements implements AutoCloseable {
     private final Semaphore places = new Semaphore(RUNNING_MAX);
 
     /**
-     * @param searches that read for statements only: a statement keeps what was fetched while it
-     *     computes
-     * @param memoryBytes what the engine may take for one statement, in a process of its own
+     * @param searches used only for statements, because a statement holds fetched data while it
+     * computes
+     * @param memoryBytes the engine's memory limit for one statement, in a separate process
      */
     public Statements(
             ClusterMetadata metadata, PartitionReader reader, Searches searches, long memoryBytes) {
@@ -31,20 +33,19 @@ public final class Statements implements AutoCloseable {
         this.engines = new EngineProcesses(memoryBytes);
     }
 
-    /** How many run now. */
+    /** The number of running statements. */
     public int running() {
         return RUNNING_MAX - places.availablePermits();
     }
 
     /**
-     * Begins to answer a statement.
-     *
-     * @param recordsMax how many of its newest records are read of each topic; 0 for all
+     * Starts a statement.
+     * @param recordsMax how many of each topic's newest records to read; 0 for all
      */
     public Answer<RunningStatement> begin(CallerAccess caller, String sql, long recordsMax) {
         if (!places.tryAcquire()) {
             return Answer.refused(
-                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "this gateway has reached its limit of "
                             + RUNNING_MAX
                             + " running statements: retry when one has finished");
@@ -54,7 +55,7 @@ public final class Statements implements AutoCloseable {
         return Answer.of(statement);
     }
 
-    /** Ends those that run, and the processes of their engines. */
+    /** Stops the running statements and the engine processes. */
     @Override
     public void close() {
         engines.close();

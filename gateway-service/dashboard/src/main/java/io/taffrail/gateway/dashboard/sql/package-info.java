@@ -1,7 +1,7 @@
 /**
- * Statements in SQL over the records of topics, for the dashboard. An engine in a process of its
- * own answers them. A thread for each statement reads its records; it waits for that process, which
- * would hold the processor of a virtual one. Does not depend on HTTP.
+ * SQL queries over the records of topics, for the dashboard. An engine in a separate process
+ * executes them. Each statement reads its records on a platform thread, because waiting for that
+ * process would pin a virtual thread's carrier. Does not depend on HTTP.
  */
 @NullMarked
 package io.taffrail.gateway.dashboard.sql;

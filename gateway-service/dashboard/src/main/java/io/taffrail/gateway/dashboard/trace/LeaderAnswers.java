@@ -7,9 +7,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers of a leader to repeated requests for the state of its partition. A change that one
- * answer lacks and the next one has happened after the first request and before the second answer.
- * One thread.
+ * A leader's responses to repeated requests for its partition's state. A change that first appears
+ * in a response happened after the previous request and before that response. Not thread-safe.
  */
 final class LeaderAnswers {
 
@@ -18,7 +17,7 @@ final class LeaderAnswers {
 
     private record TimedStanding(long askedNs, long heardNs, PartitionStanding standing) {}
 
-    /** A time span on the stopwatch of the clock. */
+    /** A time span on the monotonic clock. */
     record Span(long afterNs, long byNs) {
 
         Span notBefore(long ns) {

@@ -36,8 +36,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one record and traces it until every replica has it. Runs on one thread; only the outcome
- * comes from another.
+ * Sends one record and traces it until every replica has it. Runs on one thread. Only the produce
+ * outcome arrives on another.
  */
 final class RecordTrace {
 
@@ -46,7 +46,7 @@ final class RecordTrace {
     /** How long after the acknowledgement the trace waits for replicas that are out of sync. */
     private static final long SETTLES_NS_MAX = TimeUnit.SECONDS.toNanos(2);
 
-    // Most records are replicated within milliseconds; slower ones need less exact times.
+    // Most records are replicated within milliseconds. After this time, polling slows down.
     private static final long QUICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long LONG_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -69,10 +69,10 @@ final class RecordTrace {
     private boolean isConnected = true;
 
     /**
-     * @param sender whose record it is
+     * @param sender the caller who sends the record
      * @param record the record as requested
      * @param placed the record with its partition
-     * @param topicMadeNs when the topic was created for this record; null when it existed
+     * @param topicMadeNs when the topic was created for this record; null if it already existed
      */
     record Start(
             CallerAccess sender,
@@ -85,7 +85,7 @@ final class RecordTrace {
 
     private record TimedAnswer(Answer<PartitionStanding> answer, long atNs) {}
 
-    /** The offset and the timestamp, or the reason of the refusal. */
+    /** The offset and timestamp, or the reason for the rejection. */
     private record Outcome(
             long offset, long logAppendTimeMs, @Nullable Rejected rejected, long atNs) {
 
@@ -115,8 +115,7 @@ final class RecordTrace {
     }
 
     Trace run() throws InterruptedException {
-        // The first request to the leader goes out before the record, which does not wait for the
-        // answer.
+        // The first status request is sent before the record, without waiting for the response.
         ask();
         sentNs = clock.nanoTime();
         producer.sendOne(
@@ -170,7 +169,7 @@ final class RecordTrace {
         LockSupport.parkNanos(isQuick ? PAUSE_NS : LONG_PAUSE_NS);
     }
 
-    /** Asks the leader, unless an answer is still pending. */
+    /** Queries the leader, unless a response is still pending. */
     private CompletableFuture<TimedAnswer> ask() {
         CompletableFuture<TimedAnswer> pending = asked;
         if (pending == null) {
@@ -183,7 +182,7 @@ final class RecordTrace {
         return pending;
     }
 
-    /** Waits for the answer of the leader, at most until the next update is due. */
+    /** Waits for the leader's response, at most until the next update is due. */
     private void poll() throws InterruptedException {
         CompletableFuture<TimedAnswer> pending = ask();
         try {

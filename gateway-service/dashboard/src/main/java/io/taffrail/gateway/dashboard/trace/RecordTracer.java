@@ -8,7 +8,7 @@ import io.taffrail.gateway.produce.BatchingProducer;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.produce.TopicDirectory;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.kernel.runtime.Clock;
 import java.util.concurrent.Semaphore;
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /** Sends single records and traces each step. */
 public final class RecordTracer {
 
-    /** A trace polls its leader all the time. */
+    /** The limit on concurrent traces, each of which polls its leader continuously. */
     private static final int FOLLOWED_MAX = 4;
 
     private final TopicDirectory topics;
@@ -41,12 +41,11 @@ public final class RecordTracer {
     }
 
     /**
-     * Sends a record with acks=all. Returns once every replica has it, or some time after the
+     * Sends a record with acks=all. Returns once every replica has it, or shortly after the
      * acknowledgement. Creates a missing topic, as producing does.
-     *
-     * @param receivedNs when the request was received, in the time of the clock's stopwatch
-     * @param listener receives each update; returns false when the client has disconnected
-     * @return a refusal when nothing was sent; the listener was not called then
+     * @param receivedNs when the request was received, on the monotonic clock
+     * @param listener receives each update; returns false if the client has disconnected
+     * @return a rejection if nothing was sent, in which case the listener was not called
      */
     public Answer<Trace> follow(
             CallerAccess caller,
@@ -57,7 +56,7 @@ public final class RecordTracer {
             throws InterruptedException {
         if (!places.tryAcquire()) {
             return Answer.refused(
-                    Rejection.THROTTLING_QUOTA_EXCEEDED,
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     FOLLOWED_MAX + " records are already being traced: retry in 1 s");
         }
         try {
@@ -82,7 +81,7 @@ public final class RecordTracer {
             throws InterruptedException {
         if (record.key() == null && topics.isCompacted(topic.name())) {
             return Answer.refused(
-                    Rejection.INVALID_RECORD,
+                    ErrorCode.INVALID_RECORD,
                     "topic " + topic.name() + " is compacted and the record has no key: add one");
         }
         NewRecord placed;
@@ -94,7 +93,7 @@ public final class RecordTracer {
         }
         if (placed.partition() >= topic.partitions().size()) {
             return Answer.refused(
-                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic "
                             + topic.name()
                             + " has no partition "

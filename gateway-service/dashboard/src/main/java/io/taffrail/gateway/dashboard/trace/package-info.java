@@ -1,6 +1,6 @@
 /**
  * Traces a single record: sends it like any other, and polls its leader for the state of the
- * replicas. On the thread of the caller, which blocks. Does not depend on HTTP or WebSocket.
+ * replicas. Tracing blocks the caller's thread. Does not depend on HTTP or WebSocket.
  */
 @NullMarked
 package io.taffrail.gateway.dashboard.trace;

@@ -4,27 +4,29 @@ import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import org.jspecify.annotations.Nullable;
 
-/** What a route needs of its caller. */
+/** The authorization that a route requires. */
 public sealed interface Need {
 
-    /** Nothing: it is for everybody. */
+    /** None: the route is public. */
     record Nothing() implements Need {}
 
-    /** To have signed in, where that is asked for. */
+    /** Authentication, if it is enabled. */
     record User() implements Need {}
 
     /**
-     * A right.
-     *
-     * @param variable the part of the path that names the resource; null for the cluster
+     * A permission.
+     * @param variable the path variable that names the resource; null for the cluster
      */
     record Right(Operation operation, ResourceKind kind, @Nullable String variable)
             implements Need {}
 
-    /** To have signed in. The answer has what the caller has this right to. */
+    /**
+     * Authentication. The response includes only the resources on which the caller has this
+     * permission.
+     */
     record Listed(Operation operation, ResourceKind kind) implements Need {}
 
-    /** To have signed in, and this right to what the body names. */
+    /** Authentication, and this permission on the resources that the body names. */
     record InBody(Operation operation, ResourceKind kind) implements Need {}
 
     /**

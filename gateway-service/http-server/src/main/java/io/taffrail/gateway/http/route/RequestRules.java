@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
 /**
- * Validates a request against its row. Input that the route would ignore is rejected if the client
- * may rely on it, and reported otherwise.
+ * Validates a request against its route. Input that the route would ignore is rejected if the
+ * client may rely on it, and reported otherwise.
  */
 public final class RequestRules {
 
@@ -73,7 +73,7 @@ public final class RequestRules {
         return match;
     }
 
-    /** The most frequent request, which is spared the lookup. */
+    /** The most frequent request, which skips the lookup. */
     private static boolean isPlainProduce(HttpServletRequest request) {
         for (String header : WRITE_HEADERS) {
             if (request.getHeader(header) != null) {
@@ -83,7 +83,7 @@ public final class RequestRules {
         return request.getMethod().equals("POST") && request.getRequestURI().startsWith("/topics/");
     }
 
-    /** Ignoring one of these would repeat or overwrite silently. */
+    /** Ignoring one of these headers would silently duplicate or overwrite data. */
     private static void checkHeaders(HttpServletRequest request, @Nullable Route route) {
         for (String header : WRITE_HEADERS) {
             if (request.getHeader(header) != null

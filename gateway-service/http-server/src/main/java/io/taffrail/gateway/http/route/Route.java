@@ -6,11 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of the {@link RouteTable}.
- *
  * @param method {@code *} for every method
- * @param pattern as Spring and OpenAPI write it
+ * @param pattern in the syntax of Spring and OpenAPI
  * @param handler null if Spring finds the controller
- * @param parameters of the query
+ * @param parameters the query parameters
  * @param headers the supported ones among those that change the meaning of a write
  */
 public record Route(

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the row of a request in the {@link RouteTable}, checks its permission, calls its handler,
- * and turns exceptions into responses. A plain servlet, because Spring MVC adds more time to a
- * request than a record takes.
+ * Finds a request's route in the {@link RouteTable}, checks its permission, calls its handler, and
+ * turns exceptions into responses. A plain servlet, because Spring MVC's overhead exceeds the time
+ * needed to process a record.
  */
 public class RouteServlet extends HttpServlet {
 
@@ -78,7 +78,7 @@ public class RouteServlet extends HttpServlet {
                     e.getMessage());
             throw e;
         } catch (IOException e) {
-            // The client has gone, so the failure cannot be reported.
+            // The client has disconnected, so the failure cannot be reported.
             LOG.debug(
                     "{} {} ended: {}", request.getMethod(), request.getRequestURI(), e.toString());
         } catch (RuntimeException | ServletException e) {

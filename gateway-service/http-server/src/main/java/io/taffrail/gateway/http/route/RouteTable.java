@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 /** Finds the rows of {@code routes.txt}, which describes its own format. */
 public final class RouteTable {
 
-    /** Where the container goes with what has failed; clients find nothing there. */
+    /** The container's internal error dispatch path, which serves nothing to clients. */
     public static final String ERRORS = "/error";
 
     private static final String ANY = "*";
     private static final String SOCKET = "/ws";
 
-    /** Files of libraries, whose routes have their versions in them. */
+    /** Library files, whose paths contain their versions. */
     private static final List<String> LIBRARIES = List.of("/swagger-ui", "/webjars/");
 
-    /** The TypeScript client, health checks, and how to sign in. */
+    /** The TypeScript client, health checks, and the session endpoint. */
     private static final List<String> OPEN =
             List.of(
                     "/client.js",
@@ -104,9 +104,9 @@ public final class RouteTable {
     }
 
     /**
-     * Whether some route at that path may need nothing, so that the request may go on without a
-     * user. A page says whose a socket is in its first frame. By the path as the web server has
-     * decoded it; the guard knows the route.
+     * Whether a route at the path may be public, so that the request can proceed unauthenticated. A
+     * browser authenticates a WebSocket in its first frame. Uses the path as decoded by the web
+     * server; the exact route is checked later.
      */
     public static boolean mayBeOpen(HttpServletRequest request) {
         if (request.getServletPath().equals(SOCKET) && request.getHeader("Upgrade") != null) {

@@ -12,7 +12,10 @@ import io.taffrail.protocol.wire.KeyedOutcome;
 import io.taffrail.protocol.wire.KeyedWriteRequest;
 import io.taffrail.protocol.wire.KeyedWriteResponse;
 
-/** KeyedWrite 0, our own: writes records once, at the gateway that has their idempotency key. */
+/**
+ * Handles KeyedWrite v0, a Taffrail extension that writes records exactly once at the gateway that
+ * owns their idempotency key.
+ */
 public final class KeyedWriteHandler implements ApiHandler {
 
     private final KeyShards shards;

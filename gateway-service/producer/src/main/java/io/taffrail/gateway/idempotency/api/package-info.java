@@ -1,4 +1,7 @@
-/** How other gateways send writes with an idempotency key here. On the listener's event loops. */
+/**
+ * The API through which other gateways forward writes with an idempotency key. Runs on the
+ * listener's event loops.
+ */
 @NullMarked
 package io.taffrail.gateway.idempotency.api;
 

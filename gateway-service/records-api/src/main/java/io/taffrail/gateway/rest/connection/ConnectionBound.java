@@ -4,14 +4,13 @@ import io.taffrail.gateway.http.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The maximum of open connections of one kind, and what it follows from.
- *
- * @param kind in the plural, as users know them
- * @param setting the name of the setting that says another bound
+ * The limit on open connections of one kind, and its source.
+ * @param kind the user-facing name of the connections, in the plural
+ * @param setting the name of the setting that overrides the limit
  */
 public record ConnectionBound(String kind, String setting, int max, Cause cause) {
 
-    /** What the bound follows from. */
+    /** What determines the limit. */
     public enum Cause {
         SETTING,
         HEAP,
@@ -19,11 +18,9 @@ public record ConnectionBound(String kind, String setting, int max, Cause cause)
     }
 
     /**
-     * A configured maximum takes precedence, except over the number of files that the process may
-     * open.
-     *
-     * @param inHeap how many the heap has room for
-     * @param inFiles how many of the files that the process may open are for them
+     * A configured maximum takes precedence, but cannot exceed the open file limit.
+     * @param inHeap the number of connections that fit in the heap
+     * @param inFiles their share of the process's open file limit
      */
     public static ConnectionBound of(
             String kind, String setting, @Nullable Integer given, int inHeap, int inFiles) {
@@ -35,7 +32,7 @@ public record ConnectionBound(String kind, String setting, int max, Cause cause)
                 kind, setting, wanted, given == null ? Cause.HEAP : Cause.SETTING);
     }
 
-    /** The refusal of a further connection. */
+    /** The error for a connection beyond the limit. */
     public Problem refusal() {
         String open = "the gateway has " + max + " " + kind + " open, ";
         return switch (cause) {

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the open streams (server-sent events and NDJSON), and refuses more than the maximum. Any
- * thread.
+ * Counts the open streams (server-sent events and NDJSON), and rejects those beyond the limit.
+ * Thread-safe.
  */
 public final class HttpStreams {
 
@@ -23,12 +23,12 @@ public final class HttpStreams {
         this.spool = spool;
     }
 
-    /** Stores what the clients have not read yet. */
+    /** Stores output that clients have not read yet. */
     public Spool spool() {
         return spool;
     }
 
-    /** The place of one stream, until it is closed. */
+    /** The slot of one stream, held until it is closed. */
     @FunctionalInterface
     public interface Room extends AutoCloseable {
         @Override
@@ -36,9 +36,9 @@ public final class HttpStreams {
     }
 
     /**
-     * @param isTakenOver whether Tomcat releases the request; otherwise the stream takes several
-     *     places
-     * @throws ProblemException when there is no room for another one
+     * @param isTakenOver whether Tomcat releases the request; otherwise the stream counts as
+     * several
+     * @throws ProblemException if the limit is reached
      */
     public Room enter(boolean isTakenOver) {
         int count = isTakenOver ? 1 : KEPT_REQUEST;
@@ -55,12 +55,12 @@ public final class HttpStreams {
         return open.get();
     }
 
-    /** How many may be open. */
+    /** The maximum number of open streams. */
     public int max() {
         return bound.max();
     }
 
-    /** How many were refused because so many were open. */
+    /** The number of streams rejected because of the limit. */
     public long refused() {
         return refused.get();
     }

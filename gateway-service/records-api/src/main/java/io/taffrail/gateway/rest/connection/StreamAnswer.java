@@ -5,13 +5,13 @@ import io.taffrail.gateway.stream.Framing;
 import java.io.IOException;
 import java.util.function.Supplier;
 
-/** Answers with a body that stays open: the head at once, and the body as it comes. */
+/** Sends a streaming response: the headers immediately, and the body as it is produced. */
 public final class StreamAnswer {
 
     private StreamAnswer() {}
 
     /**
-     * @param enter takes the place of the stream; it may refuse
+     * @param enter acquires the stream's slot, or throws if there is none
      */
     public static void send(
             HttpCall call,

@@ -24,27 +24,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection of an answer that stays open. Tomcat keeps 165 kB for a request until its answer
- * is complete. So this class takes over the connection after the head of the answer, as for a
- * WebSocket.
+ * The connection of a streaming response. Tomcat retains 165 kB per request until the response is
+ * complete, so this class takes over the connection after the headers, as for a WebSocket.
  */
 public final class StreamConnection implements InternalHttpUpgradeHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
 
-    /** The body of the answer. */
+    /** The response body. */
     public interface Body {
         /**
-         * Begins to write, and returns before the end.
-         *
-         * @return completes when all is written, or with the reason why the rest is missing
+         * Starts writing, and returns without waiting for the end.
+         * @return completes when everything is written, or exceptionally with the reason why the
+         * body is incomplete
          */
         CompletableFuture<Void> start(OutputStream out);
 
-        /** The client has gone. Any thread. */
+        /** The client has disconnected. Called on any thread. */
         void stop();
 
-        /** The client has closed its side, and may or may not still read. Any thread. */
+        /**
+         * The client has half-closed the connection, and may still be reading. Called on any
+         * thread.
+         */
         default void inputEnded() {}
 
         /**
@@ -55,9 +57,8 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         void stalled() throws IOException;
 
         /**
-         * Sends all of it on the calling thread.
-         *
-         * @throws IOException when the client is gone
+         * Sends the whole body on the calling thread.
+         * @throws IOException if the client has disconnected
          */
         default void send(OutputStream out) throws IOException {
             try {
@@ -78,9 +79,8 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
     private @Nullable ChunkedOutput output;
 
     /**
-     * Sends the head of the answer, and the body once Tomcat has released the request.
-     *
-     * @param room is given back when the body has ended
+     * Sends the response headers, and then the body once Tomcat has released the request.
+     * @param room released when the body has ended
      */
     static void answer(HttpCall call, Body body, HttpStreams.Room room) throws IOException {
         boolean isInChunks = call.request().getProtocol().equals("HTTP/1.1");
@@ -100,7 +100,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
         }
     }
 
-    /** An HTTP/2 connection carries many answers, so it cannot be taken over. */
+    /** An HTTP/2 connection carries many responses, so it cannot be taken over. */
     public static boolean isPossible(HttpCall call) {
         return call.request().getProtocol().startsWith("HTTP/1.");
     }
@@ -129,14 +129,14 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
                                     out.close();
                                 }
                             } catch (IOException e) {
-                                // The client has gone, so the failure cannot be reported.
+                                // The client has disconnected, so the failure cannot be reported.
                             } finally {
                                 wrapper.close();
                                 prepared.room().close();
                             }
                         },
-                        // The last chunk may wait for the client, and a member's body ends on the
-                        // shared loop.
+                        // Writing the last chunk may block, and a group member's body completes on
+                        // the shared loop.
                         Thread::startVirtualThread);
     }
 
@@ -163,8 +163,8 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
     }
 
     /**
-     * Further input is dropped. A client that closes its side may still read, so only a write shows
-     * whether it is there.
+     * Discards any input. A client that half-closes the connection may still be reading, so only a
+     * write shows whether it is connected.
      */
     private SocketState passOver() {
         SocketWrapperBase<?> wrapper = connection;
@@ -213,16 +213,16 @@ public final class StreamConnection implements InternalHttpUpgradeHandler {
 
     @Override
     public void pause() {
-        // A gateway that stops ends all streams by itself.
+        // The gateway ends all streams itself when it shuts down.
     }
 
     @Override
     public void timeoutAsync(long now) {
-        // No asynchronous I/O of Tomcat's is used, so none can time out.
+        // Tomcat's asynchronous I/O is not used, so nothing can time out.
     }
 
     @Override
     public void setSslSupport(SSLSupport sslSupport) {
-        // Nothing here asks for the TLS session.
+        // The TLS session is not needed.
     }
 }

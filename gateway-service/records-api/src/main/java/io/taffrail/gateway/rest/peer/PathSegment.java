@@ -3,14 +3,14 @@ package io.taffrail.gateway.rest.peer;
 import java.nio.charset.StandardCharsets;
 import org.springframework.web.util.UriUtils;
 
-/** Escapes a name as one part of a path. The name of a group may have any character. */
+/** Escapes a name as one path segment. A group name may contain any character. */
 public final class PathSegment {
 
     private PathSegment() {}
 
     /**
-     * Also escapes valid characters with a special meaning: a semicolon begins a parameter, and one
-     * or two dots mean another folder.
+     * Also escapes valid characters that have a special meaning: a semicolon starts a parameter,
+     * and one or two dots are a relative path.
      */
     public static String of(String name) {
         return name.equals(".") || name.equals("..")

@@ -24,7 +24,7 @@ public final class PeerClient implements AutoCloseable {
 
     public static final Duration CONNECT = Duration.ofSeconds(2);
 
-    /** On a request: which gateway forwarded it. */
+    /** The request header that identifies the forwarding gateway. */
     private static final String PASSED_BY = "Taffrail-Passed-By";
 
     private static final String HTTP = "HTTP";
@@ -39,8 +39,8 @@ public final class PeerClient implements AutoCloseable {
     private final HttpClient client;
 
     /**
-     * @param tls how to encrypt, as all gateways do then; null without
-     * @param isTransition whether other gateways may not use TLS yet
+     * @param tls the TLS context, which implies that all gateways use TLS; null for plaintext
+     * @param isTransition whether other gateways may still use plaintext
      */
     public PeerClient(
             int nodeId, CallerProofs proofs, @Nullable SSLContext tls, boolean isTransition) {
@@ -66,8 +66,8 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * A request that the peer authorizes as the caller's. A browser token is forwarded unchanged,
-     * because it contains its own scope.
+     * Builds a request that the peer authorizes as the caller. A browser token is forwarded
+     * unchanged, because it contains its own scope.
      */
     public HttpRequest.Builder request(
             HttpCall call, NodeImage peer, String target, Duration timeout) {
@@ -83,7 +83,7 @@ public final class PeerClient implements AutoCloseable {
             copyHeaders(call, CREDENTIALS, request);
             return request;
         }
-        // The proof has the address of the client, which its own credentials would not.
+        // Unlike the client's own credentials, the proof includes the client's address.
         return request.setHeader(AUTHORIZATION, "Bearer " + proof);
     }
 

@@ -19,7 +19,7 @@ import io.taffrail.kernel.config.EffectiveConfigs;
 import io.taffrail.kernel.config.GroupConfigs;
 import io.taffrail.kernel.config.ShareConfigs;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
@@ -187,7 +187,7 @@ public final class QueueAdministration {
             HttpCall call, String topic, String group, List<QueueResult> partitions) {
         return QueueResult.firstError(partitions) != null
                 && partitions.stream()
-                        .noneMatch(each -> each.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND))
+                        .noneMatch(each -> each.hasFailedWith(ErrorCode.GROUP_ID_NOT_FOUND))
                 && (partitions.stream().anyMatch(each -> each.counts() != null)
                         || isListed(call, topic, group));
     }
@@ -197,7 +197,7 @@ public final class QueueAdministration {
                 .anyMatch(each -> each.topic().equals(topic) && each.group().equals(group));
     }
 
-    /** For changes that the gateway stores with its own permissions. */
+    /** Authorizes changes that the gateway stores with its own permissions. */
     public static void authorizeDeadLetters(
             HttpCall call, MetadataImage image, String group, List<ConfigChange> changes) {
         Map<String, @Nullable String> values = new HashMap<>();
@@ -268,7 +268,7 @@ public final class QueueAdministration {
                             if (all(call).contains(new WorkQueue.Listed(topic, group, true))) {
                                 orProblem(
                                         new Rejected(
-                                                Rejection.NON_EMPTY_GROUP,
+                                                ErrorCode.NON_EMPTY_GROUP,
                                                 "group "
                                                         + group
                                                         + " has active members: stop them first"));
@@ -283,14 +283,14 @@ public final class QueueAdministration {
         List<@Nullable Long> unfinished = new ArrayList<>();
         for (QueueResult each : orProblem(queue(call, topic, group).counts().join())) {
             QueueCounts counts = each.counts();
-            if (!each.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND)) {
+            if (!each.hasFailedWith(ErrorCode.GROUP_ID_NOT_FOUND)) {
                 unfinished.add(counts == null ? null : Long.valueOf(counts.lag()));
             }
         }
         return Effect.ofProgressDeletion(reader, topic, unfinished);
     }
 
-    /** The route table has only the permission on the group. */
+    /** The route table checks only the permission on the group. */
     private TopicImage authorize(HttpCall call, String topic, Operation onTopic) {
         call.require(onTopic, ResourceKind.TOPIC, topic);
         return orProblem(services.metadata().topic(topic));
@@ -320,7 +320,7 @@ public final class QueueAdministration {
 
     private static boolean isAbsent(List<QueueResult> partitions) {
         return partitions.stream()
-                .allMatch(each -> each.hasFailedWith(Rejection.GROUP_ID_NOT_FOUND));
+                .allMatch(each -> each.hasFailedWith(ErrorCode.GROUP_ID_NOT_FOUND));
     }
 
     public Map<String, @Nullable Object> summary(
@@ -375,7 +375,7 @@ public final class QueueAdministration {
                 EffectiveConfigs.ofCluster(services.metadata().image()), group, name);
     }
 
-    /** A total is null unless every partition has reported its part. */
+    /** A total is null unless every partition has reported its counts. */
     private void putCounts(Map<String, @Nullable Object> json, List<QueueResult> partitions) {
         List<QueueCounts> known =
                 partitions.stream().map(QueueResult::counts).filter(Objects::nonNull).toList();

@@ -54,10 +54,12 @@ public final class QueueEndpoint {
     private static final int BODY_BYTES_MAX = 256 * 1024;
     private static final long REDRIVE_DEFAULT = 100;
 
-    /** Even without {@code wait}, an election or a queue that is loading is waited out. */
+    /**
+     * Even without {@code wait}, a request is retried during an election or while the queue loads.
+     */
     private static final long RETRY_FOR_MS = 4_000;
 
-    /** A record that no client can download must not be the only one that they are offered. */
+    /** Keeps a record that no client can download from being the only one that is offered. */
     private static final long FAILED_WRITE_DELAY_MS = 1_000;
 
     private final QueueServices services;
@@ -66,7 +68,7 @@ public final class QueueEndpoint {
     private final WorkerSockets sockets;
     private final QueueAdministration administration;
 
-    /** An interface, because the package of the WebSockets depends on this one. */
+    /** An interface, because the WebSocket package depends on this package. */
     @FunctionalInterface
     public interface WorkerSockets {
         void upgradeWorker(HttpCall call, String topic, String group, QueueWorker.Options options)
@@ -111,7 +113,7 @@ public final class QueueEndpoint {
         servlet.on(
                 "queues.socket",
                 (call, path) -> {
-                    // An HTTP error says more than a close code.
+                    // An HTTP error is more informative than a close code.
                     var _ = worker(call, path);
                     sockets.upgradeWorker(call, path.topic(), path.group(), options(call));
                 });
@@ -159,7 +161,7 @@ public final class QueueEndpoint {
         }
         head.ascii("\"records\":[");
         orProblem(call.caller().overQuota(QuotaKey.CONSUMER_BYTE_RATE));
-        // A request that waits keeps the web server's buffers, like a stream over HTTP/2.
+        // A waiting request holds the web server's buffers, like a stream over HTTP/2.
         try (HttpStreams.Room _ = waitMs > 0 ? streams.enter(false) : () -> {}) {
             CompletableFuture<Void> ended = services.streams().opened(worker::stop);
             try {
@@ -215,7 +217,7 @@ public final class QueueEndpoint {
             }
             worker.awaitRetry(result, leftMs, RequestConnection::isClosed);
             if (RequestConnection.isClosed()) {
-                // A client that has closed only its own side still reads the response.
+                // A client that has half-closed the connection still reads the response.
                 call.json(200, head.ascii("]}\n").toByteArray());
                 return;
             }
@@ -249,8 +251,8 @@ public final class QueueEndpoint {
     }
 
     /**
-     * @param listsDeleted optional, because earlier command lines expect only numbers in the
-     *     response
+     * @param listsDeleted optional, because older versions of the command line expect only numbers
+     * in the response
      */
     private record RedriveRequest(
             @Nullable Long limit, @JsonProperty("list_deleted") @Nullable Boolean listsDeleted) {}

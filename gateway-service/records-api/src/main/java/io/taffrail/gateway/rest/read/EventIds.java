@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The {@code id:} lines of a run of events of one partition: the resume token, in which from event
- * to event only that partition's number changes.
+ * Builds the {@code id:} lines for consecutive events of one partition. Each is the resume token,
+ * in which only that partition's offset changes.
  */
 final class EventIds {
 
@@ -19,7 +19,7 @@ final class EventIds {
     EventIds(ResumeToken position, TopicPartition partition) {
         Map<TopicPartition, Long> offsets = new HashMap<>(position.nextOffsets());
         ownNextOffset = offsets.getOrDefault(partition, 0L);
-        // No offset of the log is that large, so the number can be found in the text.
+        // No real offset is that large, so it serves as a placeholder in the text.
         String mark = Long.toString(Long.MAX_VALUE);
         offsets.put(partition, Long.MAX_VALUE);
         String token = position.at(offsets).toString();

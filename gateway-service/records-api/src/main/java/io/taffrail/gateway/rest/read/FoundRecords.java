@@ -18,9 +18,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a search found, encoded and held until it is written to the client. A little of it is on the
- * heap, and more outside. When the memory there is taken, it is written a little at a time, so that
- * no search waits for the slow client of another one.
+ * Holds encoded search results until they are written to the client. A small amount is on the heap,
+ * and the rest off-heap. If no off-heap memory is available, results are written in small parts, so
+ * that no search waits for another search's slow client.
  */
 final class FoundRecords implements Findings {
 
@@ -40,9 +40,9 @@ final class FoundRecords implements Findings {
     private Spool.@Nullable Queue spooled;
 
     /**
-     * @param from where the search begins
-     * @param schemas that the records may have
-     * @param held holds nothing yet; the caller closes it
+     * @param from the start position of the search
+     * @param schemas the schemas that the records may use
+     * @param held must be empty; the caller closes it
      */
     FoundRecords(ResumeToken from, Encoding encoding, KnownSchemas schemas, HeldBytes held) {
         this.from = from;
@@ -72,7 +72,7 @@ final class FoundRecords implements Findings {
         if (part.size() >= PART_BYTES) {
             isReserved = isReserved || held.reserveAtOnce(HELD_BYTES_MAX);
             if (part.size() > HELD_BYTES_MAX) {
-                // A large record leaves the heap before the next search has its turn.
+                // Move a large record off the heap before the next search runs.
                 hold();
                 part = new JsonBytes(PART_BYTES_AT_REST);
                 encoder = null;
@@ -89,22 +89,22 @@ final class FoundRecords implements Findings {
         part.clear();
     }
 
-    /** How many bytes wait for the client. */
+    /** The number of bytes not yet written to the client. */
     long size() {
         return held.size() + part.size();
     }
 
-    /** Whether these must be written before there can be more. */
+    /** Whether the buffered bytes must be written before more records are added. */
     boolean isFull() {
         return size() >= (isReserved ? HELD_BYTES_MAX : PART_BYTES);
     }
 
-    /** Adds something that is no record. */
+    /** The buffer for output other than records. */
     JsonBytes raw() {
         return part;
     }
 
-    /** Writes everything but the last {@code withoutLast} bytes, and forgets it. */
+    /** Writes everything but the last {@code withoutLast} bytes, and clears the buffer. */
     void writeTo(OutputStream out, int withoutLast) throws IOException {
         if (isReserved || part.size() > 2 * PART_BYTES) {
             hold();

@@ -28,7 +28,7 @@ record FutureEnd(Subscriptions subscriptions, List<Integer> partitions, StopPosi
         subscriptions.fetches().reader().sleeper().sleep(POLL_MS);
     }
 
-    /** The range that has been written since the earlier ones. Blocks. */
+    /** The range of records written since the previous range. Blocks. */
     Answer<SearchPlan> nextRange(ReadRight right, SearchPlan first, SearchProgress earlier) {
         var from = new StartPosition.At(earlier.next(), true);
         Isolation isolation = first.isolation();

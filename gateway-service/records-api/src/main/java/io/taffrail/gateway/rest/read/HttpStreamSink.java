@@ -15,9 +15,9 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Sends a subscription down an HTTP response, as NDJSON or as server-sent events. Records are put
- * together first, up to a bound, and written when the subscription holds none: writing blocks while
- * the client does not read.
+ * Sends a subscription's records in an HTTP response, as NDJSON or server-sent events. Records are
+ * buffered up to a limit and written when the subscription holds none, because a write blocks while
+ * the client is not reading.
  */
 final class HttpStreamSink implements RecordSink {
 
@@ -28,7 +28,7 @@ final class HttpStreamSink implements RecordSink {
     private static final int WAITING_BYTES_MAX = 64 * 1024;
     private static final int WAITING_BYTES_AT_REST = 1024;
 
-    /** More than this waits in the spool, so that a stalled client holds little of the heap. */
+    /** Output beyond this size goes to the spool, so that a stalled client uses little heap. */
     private static final int UNSPOOLED_BYTES_MAX = 4 * 1024;
 
     private final OutputStream out;
@@ -139,7 +139,7 @@ final class HttpStreamSink implements RecordSink {
     }
 
     /**
-     * Lets a client resume that is disconnected before its next record; sent with the next flush.
+     * Lets a client resume if it is disconnected before its next record. Sent with the next flush.
      */
     void position(ResumeToken position) {
         if (isEvents) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code GET /topics/{t}/partitions/{p}/records/{offset}}: one record as JSON. */
 final class OneRecord {
 
-    /** A batch comes whole, however little is asked for. */
+    /** A fetch always returns a whole batch, regardless of the requested size. */
     private static final int FETCH_BYTES = 1024;
 
     /** Reserved until the size of the batch is known. */
@@ -47,7 +47,7 @@ final class OneRecord {
         long offset = offset(offsetText);
         Encoding encoding = SubscribeQuery.encoding(call, Framing.LINE);
         Isolation isolation = SubscribeQuery.isolation(call);
-        // Outside of the heap, since the client may not read it.
+        // Off-heap, because the client may not read it.
         try (HeldBytes json = memory.hold()) {
             long missingBytes = hold(partition, offset, isolation, encoding, json, false);
             if (missingBytes > 0) {
@@ -68,9 +68,8 @@ final class OneRecord {
     }
 
     /**
-     * Adds the record to what is held, if there is one.
-     *
-     * @return how many bytes must be reserved first, or 0
+     * Appends the record to the held bytes, if it exists.
+     * @return the number of bytes that must be reserved first, or 0
      */
     private long hold(
             TopicPartition partition,
@@ -103,7 +102,7 @@ final class OneRecord {
                 return offset;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw new ProblemException(
                 Problem.badRequest("offset " + text + " is not a non-negative integer"));
@@ -134,7 +133,7 @@ final class OneRecord {
         };
     }
 
-    /** Why there is no such record, with the bounds of the log. */
+    /** Explains why the record does not exist, with the log's offset range. */
     private String absence(TopicPartition partition, long offset) {
         PartitionReader all = reader.of(Isolation.UNCOMMITTED);
         long start = orProblem(all.offset(partition, PartitionReader.EARLIEST).join());

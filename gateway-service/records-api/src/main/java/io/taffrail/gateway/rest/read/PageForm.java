@@ -6,11 +6,10 @@ import io.taffrail.gateway.stream.StatelessReader.Slice;
 import io.taffrail.protocol.records.CorruptBatchException;
 
 /**
- * How a page of records is written: as an object with the position of the next page, or as an array
- * with that position in a header.
- *
- * @param end what follows the last record of an array
- * @param isStorable whether caches may store it
+ * The format of a page of records: an object with the position of the next page, or an array with
+ * that position in a header.
+ * @param end the text after the last record of an array
+ * @param isStorable whether caches may store the page
  */
 record PageForm(
         String mediaType, boolean isArray, String end, boolean isStorable, Elements elements) {
@@ -20,7 +19,7 @@ record PageForm(
     interface Elements {
 
         /**
-         * @param afterEach may take the written bytes away
+         * @param afterEach may drain the written bytes
          */
         void write(Slice slice, JsonBytes out, Runnable afterEach) throws CorruptBatchException;
     }

@@ -19,7 +19,7 @@ final class PageWriter {
     private boolean isBegun;
     private boolean hasRecords;
 
-    /** Encoded records. Each is followed by a comma, which counts in their size. */
+    /** Encoded records. Each is followed by a comma, which is included in the size. */
     @FunctionalInterface
     interface Records {
         void writeWithoutLastComma(OutputStream out) throws IOException;
@@ -30,14 +30,17 @@ final class PageWriter {
         this.form = form;
     }
 
-    /** An array has no field for the next position, so that must be known before its first part. */
+    /**
+     * An array has no field for the next position, so the position must be known before the first
+     * part is written.
+     */
     void announce(ResumeToken next) {
         if (form.isArray() && !isBegun) {
             call.nextPosition(next.toString());
         }
     }
 
-    /** Without records it writes a space, which fails if the client has disconnected. */
+    /** If there are no records, writes a space, which fails if the client has disconnected. */
     void writePart(long size, Records records) throws IOException {
         OutputStream out = begin();
         if (size == 0) {
@@ -53,7 +56,7 @@ final class PageWriter {
     }
 
     /**
-     * @param fields to follow {@code next}, in ASCII and each after a comma
+     * @param fields the fields after {@code next}, in ASCII and each preceded by a comma
      */
     void writeLastPart(long size, Records records, ResumeToken next, String fields)
             throws IOException {

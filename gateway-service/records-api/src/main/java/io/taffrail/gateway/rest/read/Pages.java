@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pages {
 
-    /** A page up to about this size is held whole. */
+    /** A page up to about this size is buffered completely. */
     private static final int HELD_BYTES = 1024 * 1024;
 
     /** Most pages are short, and need no more than the first fetch. */
@@ -44,12 +44,15 @@ final class Pages {
 
     private static final int FETCH_BYTES = 1024 * 1024;
 
-    /** What was fetched, one of its records, and that record as JSON, whose array grows by half. */
+    /**
+     * Covers the fetched bytes, one decoded record, and that record as JSON in an array that grows
+     * by half.
+     */
     static final int HEAP_PER_FETCHED_BYTE = 4;
 
     private static final int PART_BYTES = 32 * 1024;
 
-    /** What JSON adds to a record: its position, time and field names. */
+    /** The JSON overhead of a record: its position, timestamp and field names. */
     private static final int JSON_BYTES = 160;
 
     private final StatelessReader reader;
@@ -57,12 +60,12 @@ final class Pages {
     private final RequestMemory memory;
 
     /**
-     * @param ends where to stop; partitions that are not named are read to the end of the log
-     * @param limit how many records at most
-     * @param bytesMax about how much to read, as it is stored
+     * @param ends the end offsets; partitions that are not listed are read to the end of the log
+     * @param limit the maximum number of records
+     * @param bytesMax the approximate limit on the stored bytes to read
      * @param waitMs how long to wait for the first record
-     * @param isolation what to show of transactions
-     * @param isContinued whether it follows an earlier page
+     * @param isolation the isolation level
+     * @param isContinued whether it continues an earlier page
      */
     record Query(
             ResumeToken from,
@@ -77,7 +80,7 @@ final class Pages {
             return from.nextOffsets();
         }
 
-        /** Where the next page begins, with the ids of this one's topics. */
+        /** The start of the next page, with the topic ids of this page. */
         ResumeToken next(ResumeToken end) {
             return from.at(end.nextOffsets());
         }
@@ -122,7 +125,7 @@ final class Pages {
     void sendInTimeOrder(HttpCall call, Query query, PageForm form)
             throws IOException, InterruptedException {
         TimeOrder.Selection selection = timeOrder.select(query);
-        // Records that the filter skipped count as read, and markers do not.
+        // Records that the filter skipped count as read, but transaction markers do not.
         boolean hasNothing =
                 selection.order().length == 0
                         && (query.filter() == null || selection.next().equals(query.from()));
@@ -169,8 +172,8 @@ final class Pages {
     }
 
     /**
-     * @param mayWait whether there is a wait for the first record
-     * @return false, with nothing sent, when there is none yet and may be one later
+     * @param mayWait whether the caller will wait for the first record
+     * @return false, with nothing sent, if there are no records yet and the caller should wait
      */
     private boolean sendNow(HttpCall call, Query query, PageForm form, boolean mayWait)
             throws IOException, InterruptedException {
@@ -182,8 +185,8 @@ final class Pages {
                 return false;
             }
             if (!hasRoom && !reading.isEnded()) {
-                // A short page needs no reserved memory. This one is long, so it waits for memory
-                // and begins again.
+                // A short page needs no reserved memory. This page is long, so wait for memory and
+                // start again.
                 held.close();
                 orProblem(held.reserve(HELD_BYTES + FETCH_BYTES));
                 reading = read(query);
@@ -254,7 +257,7 @@ final class Pages {
         };
     }
 
-    /** Reads on without keeping the records. */
+    /** Reads to the end of the page and discards the records. */
     private ResumeToken endOf(Reading reading) throws InterruptedException {
         while (!reading.isEnded()) {
             try (ReservedMemory _ =
@@ -275,9 +278,8 @@ final class Pages {
     }
 
     /**
-     * Encodes records until there are about so many bytes, or the page ends.
-     *
-     * @return why it could not be read on, or null
+     * Encodes records until the size limit is reached or the page ends.
+     * @return why reading failed, or null
      */
     private @Nullable Rejected fill(Reading reading, PageForm form, HeldBytes held, int bytesMax)
             throws InterruptedException {
@@ -318,7 +320,7 @@ final class Pages {
                         }
                     };
             for (Slice slice : orProblem(slices)) {
-                // A batch comes whole, however little was requested, and may be compressed.
+                // A fetch always returns a whole batch, which may be compressed.
                 heap.adjust(Math.max(heap.bytes(), slice.chunk().heapBytes()));
                 form.elements().write(slice, out, afterEach);
             }

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The formats of keys and values under their names in version 2 of the REST proxies, whose media
- * types are such as {@code application/vnd.kafka.json.v2+json}.
+ * The names of key and value formats in the REST proxy v2 API, which has media types such as {@code
+ * application/vnd.kafka.json.v2+json}.
  */
 public final class ProxyFormats {
 
     private static final String PREFIX = "application/vnd.kafka.";
     private static final String SUFFIX = ".v2+json";
 
-    /** In place of which readers get JSON. */
+    /** The formats that a reader can request instead of JSON. */
     private static final List<DataFormat> OTHERS =
             List.of(
                     DataFormat.PLAIN_BASE64,
@@ -63,7 +63,7 @@ public final class ProxyFormats {
                 : null;
     }
 
-    /** The format that a reader accepts; JSON when it names none. */
+    /** The format that the client accepts; JSON by default. */
     static DataFormat accepted(HttpCall call) {
         for (DataFormat format : OTHERS) {
             if (call.accepts(PREFIX + nameOf(format))) {

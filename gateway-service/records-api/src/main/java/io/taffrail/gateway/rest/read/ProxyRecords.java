@@ -10,7 +10,7 @@ import io.taffrail.protocol.records.CorruptBatchException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Records as the proxies' binary format has them: key and value are plain base64 strings. */
+/** Records in the REST proxy's binary format: the key and the value are plain base64 strings. */
 public final class ProxyRecords {
 
     private ProxyRecords() {}

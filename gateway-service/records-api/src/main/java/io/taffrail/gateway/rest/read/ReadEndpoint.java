@@ -27,15 +27,15 @@ import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.SubscribeOptions;
 import io.taffrail.gateway.stream.Subscriptions;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
 /**
- * {@code GET /topics/{t}/records} and its relatives. JSON is a page with the position of the next
- * one; NDJSON and server-sent events are streams.
+ * {@code GET /topics/{t}/records} and related endpoints. A JSON response is a page with the
+ * position of the next page; NDJSON and server-sent events are streams.
  */
 public final class ReadEndpoint {
 
@@ -128,7 +128,7 @@ public final class ReadEndpoint {
                                     + topics
                                     + "/ws, or omit ack"));
         }
-        // A member of a group gets its partitions later, but the topics must exist now.
+        // A group member is assigned its partitions later, but the topics must already exist.
         orProblem(subscriptions.partitions(options.right(), options.partitions()));
         ReaderStart start = orProblem(groups.resolve(options, group, Credit.unlimited()));
         StreamAnswer.send(
@@ -194,7 +194,7 @@ public final class ReadEndpoint {
         return call.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX);
     }
 
-    /** Where the page stops if the query says so. */
+    /** The end offsets of the page, if the query specifies them. */
     private Map<TopicPartition, Long> ends(HttpCall call, ResumeToken positions) {
         return call.query("to") == null
                 ? Map.of()
@@ -206,7 +206,7 @@ public final class ReadEndpoint {
                                         SubscribeQuery.isolation(call)));
     }
 
-    /** One record, whose partition must exist. */
+    /** Sends one record. Its partition must exist. */
     public void record(HttpCall call, String topic, int partition, String offset)
             throws IOException, InterruptedException {
         requirePartition(call, topic, partition);
@@ -214,7 +214,7 @@ public final class ReadEndpoint {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
-                                    Rejection.TOPIC_AUTHORIZATION_FAILED,
+                                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                                     "a browser token can only list records: use /topics/"
                                             + topic
                                             + "/records")));
@@ -227,7 +227,7 @@ public final class ReadEndpoint {
         orProblem(subscriptions.partitions(right, List.of(partition)));
     }
 
-    /** The bare array of the proxies' version 2. */
+    /** Sends the bare array of the REST proxy v2 API. */
     public void partitionRecords(HttpCall call, String topic, int partition)
             throws IOException, InterruptedException {
         String offset = call.query("offset");
@@ -286,7 +286,10 @@ public final class ReadEndpoint {
         return orProblem(subscriptions.start(found, from, SubscribeQuery.isolation(call)));
     }
 
-    /** Seconds with {@code wait=} or {@code Prefer: wait=}; {@code ms} may be added. */
+    /**
+     * Parses {@code wait=} or {@code Prefer: wait=}. The value is in seconds unless it has the
+     * suffix {@code ms}.
+     */
     public static int waitMs(HttpCall call) {
         String text = call.query("wait");
         if (text == null) {
@@ -304,7 +307,7 @@ public final class ReadEndpoint {
                 return (int) waitMs;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw new ProblemException(
                 Problem.badRequest(

@@ -16,12 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The records of a subscription as the body of an answer that stays open. It uses a thread only
- * while there are records to send.
+ * The records of a subscription as the body of a streaming response. It uses a thread only while
+ * there are records to send.
  */
 final class RecordStream implements StreamConnection.Body {
 
-    /** How soon a browser connects again. */
+    /** The browser's reconnection delay. */
     private static final String RETRY = "retry: 2000\n";
 
     static final byte[] RECONNECT = (RETRY + "\n").getBytes(StandardCharsets.US_ASCII);
@@ -58,7 +58,8 @@ final class RecordStream implements StreamConnection.Body {
                 out.flush();
             }
         } catch (IOException e) {
-            // The client may have seen the response, so a member must still commit its start.
+            // The client may have seen the response, so a member must still commit its start
+            // position.
             CompletableFuture<Void> ended = subscribe(out);
             stop();
             return ended.thenCompose(_ -> CompletableFuture.failedFuture(e));
@@ -89,8 +90,8 @@ final class RecordStream implements StreamConnection.Body {
     }
 
     /**
-     * Lines that end before their limit lack the last chunk, so that they are not taken as
-     * complete.
+     * An NDJSON stream that ends before its limit omits the last chunk, so that the client does not
+     * treat it as complete.
      */
     private CompletableFuture<Void> outcome(SubscriptionRunner runner) {
         boolean isCutShort =
@@ -104,15 +105,15 @@ final class RecordStream implements StreamConnection.Body {
     }
 
     /**
-     * Frees a member's partitions until the write completes. The connection stays, because its
-     * buffers hold committed records.
+     * Releases a member's partitions until the write completes. The connection stays open, because
+     * its buffers hold committed records.
      */
     @Override
     public void stalled() {
         suspend.run();
     }
 
-    /** The id lets a client resume that is disconnected before its first record. */
+    /** The id lets a client resume if it is disconnected before its first record. */
     private byte[] opening() {
         return reader instanceof ReaderStart.Alone(Subscription subscription)
                 ? (RETRY + "id: " + subscription.resumeToken() + "\n\n")
@@ -125,7 +126,9 @@ final class RecordStream implements StreamConnection.Body {
         stop.run();
     }
 
-    /** A member that has gone would keep its partitions, and commit what it is sent. */
+    /**
+     * A disconnected member would otherwise keep its partitions and commit the records sent to it.
+     */
     @Override
     public void inputEnded() {
         if (reader instanceof ReaderStart.Member) {

@@ -38,12 +38,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads that end: {@code search=} finds records in a range of the log, and {@code to=} ends a
- * stream.
+ * Bounded reads: {@code search=} finds records in a range of the log, and {@code to=} sets the end
+ * of a stream.
  */
 public final class SearchEndpoint {
 
-    /** A page's bound for what it reads; a search has one of time. */
+    /** A search is limited by time, so unlike a page it has no default limit on the bytes read. */
     private static final long BYTES_MAX = Long.MAX_VALUE;
 
     private static final long PAGE_MS_MAX = 5_000;
@@ -71,7 +71,7 @@ public final class SearchEndpoint {
         return call.query("search") != null;
     }
 
-    /** Whether a stream of this query ends by itself. */
+    /** Whether a stream for this query is bounded. */
     static boolean isRange(HttpCall call) {
         return isSearch(call) || call.query("to") != null;
     }
@@ -100,7 +100,7 @@ public final class SearchEndpoint {
     }
 
     /**
-     * A slow page is sent while the search runs, so that the search ends if its client has gone.
+     * A slow page is sent while the search runs, so that the search ends if the client disconnects.
      */
     private void sendPage(HttpCall call, Search search, FoundRecords found, PageWriter page)
             throws IOException, InterruptedException {
@@ -136,7 +136,7 @@ public final class SearchEndpoint {
                 new String(fields.toByteArray(), StandardCharsets.US_ASCII));
     }
 
-    /** Server-sent events or lines. */
+    /** Streams the results as server-sent events or NDJSON. */
     void stream(HttpCall call, String topics, Framing framing) throws IOException {
         long limit = call.longNumber("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
         FutureEnd end = futureEnd(call);
@@ -168,7 +168,10 @@ public final class SearchEndpoint {
         StreamAnswer.send(call, framing, () -> enterStream(call, stream), stream);
     }
 
-    /** The latest record of each key, as a page, or all of them as lines or events. */
+    /**
+     * Sends the latest record of each key: one page, or all of them as NDJSON or server-sent
+     * events.
+     */
     public void table(HttpCall call, String topic, Map<TopicPartition, TablePart> tables)
             throws IOException, InterruptedException {
         boolean isEvents = call.accepts("text/event-stream");
@@ -254,7 +257,10 @@ public final class SearchEndpoint {
         return filter == null ? first : first.and(filter);
     }
 
-    /** A search for a key reads only where clients send it, unless the query names partitions. */
+    /**
+     * A search for a key reads only the partitions that clients map the key to, unless the query
+     * specifies partitions.
+     */
     private List<TopicPartition> partitions(HttpCall call, String topics, RecordFilter filter) {
         ReadRight right = SubscribeQuery.right(call, topics);
         List<TopicPartition> all =

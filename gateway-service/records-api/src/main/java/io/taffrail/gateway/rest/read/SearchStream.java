@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A search as the body of an answer that stays open until it ends. As events it tells how far it
- * is. Lines have records and, at the end, an error; blanks show whether the client is still there.
+ * A search as the body of a streaming response. Server-sent events include progress reports. NDJSON
+ * contains only records and possibly a final error, with spaces to detect a disconnected client.
  */
 public final class SearchStream implements StreamConnection.Body {
 
@@ -53,7 +53,7 @@ public final class SearchStream implements StreamConnection.Body {
     private SearchProgress earlier;
     private @Nullable FoundRecords unsent;
 
-    /** What every search uses. */
+    /** The services that every search uses. */
     public record Services(
             Searches searches,
             RequestMemory memory,
@@ -62,7 +62,7 @@ public final class SearchStream implements StreamConnection.Body {
             Clock clock) {}
 
     /**
-     * @param spool for the output of a stalled client
+     * @param spool stores the output for a stalled client
      */
     SearchStream(
             Services services,
@@ -92,7 +92,7 @@ public final class SearchStream implements StreamConnection.Body {
                         run(out);
                         over.complete(null);
                     } catch (IOException e) {
-                        // The client has gone.
+                        // The client has disconnected.
                         over.completeExceptionally(e);
                     } catch (InterruptedException | RuntimeException | Error e) {
                         LOG.error("a search failed", e);
@@ -109,7 +109,7 @@ public final class SearchStream implements StreamConnection.Body {
         isStopped = true;
     }
 
-    /** A search for a stalled client uses almost no CPU, and must not keep others out. */
+    /** A search for a stalled client uses almost no CPU, and must not block other searches. */
     void releaseWhenStalled(Searches.Place held) {
         slot = held;
     }
@@ -214,7 +214,7 @@ public final class SearchStream implements StreamConnection.Body {
         }
         write(out, found);
         if (!isEvents && !isComplete) {
-            // Without its last chunk, the response is not taken as complete.
+            // Without the last chunk, the client does not treat the response as complete.
             throw new IncompleteAnswer(
                     refusal == null ? "the gateway is shutting down" : refusal.message());
         }

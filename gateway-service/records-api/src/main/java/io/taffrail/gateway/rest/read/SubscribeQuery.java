@@ -22,8 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the options of a subscriber from the query. They are the same for pages, streams and
- * sockets.
+ * Parses a subscriber's options from the query string. They are the same for pages, streams and
+ * WebSockets.
  */
 public final class SubscribeQuery {
 
@@ -34,8 +34,8 @@ public final class SubscribeQuery {
     private SubscribeQuery() {}
 
     /**
-     * @param topics a comma list
-     * @param from where to begin if the query does not say
+     * @param topics a comma-separated list
+     * @param from the default start position
      */
     public static SubscribeOptions parse(
             HttpCall call, String topics, Framing framing, String from, int batchMax, long nowMs) {
@@ -71,7 +71,7 @@ public final class SubscribeQuery {
                 "on_reset", OnReset.EARLIEST, OnReset::parse, "earliest, latest or close");
     }
 
-    /** What the reader sees of transactions: committed records, unless the query says otherwise. */
+    /** The isolation level; {@code read_committed} by default. */
     public static Isolation isolation(HttpCall call) {
         return call.option("isolation", Isolation.COMMITTED, Isolation::parse, Isolation.NAMES);
     }
@@ -87,10 +87,9 @@ public final class SubscribeQuery {
     }
 
     /**
-     * The right to read these for the sender of the request, as a member of the group if it names
+     * The caller's permission to read the topics, as a member of the group if the query specifies
      * one.
-     *
-     * @param topics a comma list
+     * @param topics a comma-separated list
      */
     static ReadRight right(HttpCall call, String topics) {
         String group = call.query("group", "");
@@ -129,7 +128,7 @@ public final class SubscribeQuery {
             return Encoding.events(framing, Shape.ofEvents(framing));
         }
         DataFormat key = call.dataFormat("key_format");
-        // Records that are written name it so too.
+        // Write requests use the same parameter name.
         String name = call.query("value_format") == null ? "value" : "value_format";
         DataFormat value = call.dataFormat(name);
         return call.flag("decoded")
@@ -137,7 +136,7 @@ public final class SubscribeQuery {
                 : new Encoding(key, value, framing);
     }
 
-    /** Whether {@code format=cloudevents} asks for events in place of records. */
+    /** Whether {@code format=cloudevents} requests events instead of records. */
     static boolean isCloudEvents(HttpCall call) {
         return call.option("format", false, Shape::isCloudEvents, "records or cloudevents");
     }
@@ -161,12 +160,12 @@ public final class SubscribeQuery {
         return partitions;
     }
 
-    /** The filter, with that of the sender's token, or null. */
+    /** The query's filter combined with that of the caller's token, or null. */
     static @Nullable RecordFilter filter(HttpCall call) {
         return RecordFilter.within(call.caller().scope(), conditions(call, "filter"));
     }
 
-    /** What to search for, or null. */
+    /** The search conditions, or null. */
     static @Nullable RecordFilter search(HttpCall call) {
         return conditions(call, "search");
     }
@@ -183,7 +182,7 @@ public final class SubscribeQuery {
         }
     }
 
-    /** Where to stop: at the end of the log as it is now, unless the query says it. */
+    /** The stop position; by default the current end of the log. */
     static StopPosition to(HttpCall call, long nowMs) {
         String to = call.query("to");
         try {
@@ -193,7 +192,7 @@ public final class SubscribeQuery {
         }
     }
 
-    /** Whether {@code order=time} asks for the records of all partitions by their time. */
+    /** Whether {@code order=time} requests the records of all partitions in timestamp order. */
     static boolean isByTime(HttpCall call) {
         return call.option(
                 "order",
@@ -202,7 +201,7 @@ public final class SubscribeQuery {
                 "time, or omit it to read one partition after another");
     }
 
-    /** Refuses parameters that would have no effect. */
+    /** Rejects parameters that would have no effect. */
     static void refuse(HttpCall call, String why, String... parameters) {
         for (String parameter : parameters) {
             if (call.query(parameter) != null) {

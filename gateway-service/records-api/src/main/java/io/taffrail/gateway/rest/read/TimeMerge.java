@@ -8,9 +8,9 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next records of several partitions by their time, ties by partition and offset. The
- * records of one partition keep their order. It knows no more of a record than its place, time and
- * size. Pure.
+ * Merges the records of several partitions by timestamp, breaking ties by partition and offset. The
+ * records of one partition keep their order. Uses only each record's position, timestamp and size.
+ * Pure.
  */
 final class TimeMerge {
 
@@ -22,7 +22,7 @@ final class TimeMerge {
     private final List<Upcoming> chosen = new ArrayList<>();
     private long chosenBytes;
 
-    /** The next records of one partition, as far as they are known. */
+    /** The upcoming records of one partition that have been scanned so far. */
     static final class Upcoming {
         private final int partition;
         private long[] offsets = new long[16];
@@ -34,8 +34,8 @@ final class TimeMerge {
         private boolean isAtEnd;
 
         /**
-         * @param partition its place in the order of partitions
-         * @param nextOffset the first offset that was not looked at
+         * @param partition the index in the list of partitions
+         * @param nextOffset the first offset that has not been scanned
          */
         Upcoming(int partition, long nextOffset) {
             this.partition = partition;
@@ -53,7 +53,7 @@ final class TimeMerge {
             sizes[count++] = size;
         }
 
-        /** All records before that offset were looked at. */
+        /** Records that the partition has been scanned up to the offset, exclusive. */
         void lookedUpTo(long offset, boolean isLast) {
             nextOffset = offset;
             isAtEnd = isLast;
@@ -86,8 +86,8 @@ final class TimeMerge {
     }
 
     /**
-     * A partition whose next record must be known before another one can be chosen, or null. The
-     * caller adds records to it, or says that there are none, and gives it back.
+     * Returns a partition that must be scanned further before another record can be chosen, or
+     * null. The caller adds records or marks the end, and then calls {@link #giveBack}.
      */
     @Nullable Upcoming wanted() {
         return unknown.isEmpty() ? null : unknown.removeLast();
@@ -102,9 +102,8 @@ final class TimeMerge {
     }
 
     /**
-     * Chooses the oldest of the next records.
-     *
-     * @return false when there is none
+     * Chooses the upcoming record with the earliest timestamp.
+     * @return false if there is none
      */
     boolean choose() {
         Upcoming oldest = heads.poll();
@@ -121,7 +120,7 @@ final class TimeMerge {
         return true;
     }
 
-    /** The partition of each record that was chosen, in the order of the records. */
+    /** The partition of each chosen record, in merge order. */
     List<Upcoming> chosen() {
         return chosen;
     }

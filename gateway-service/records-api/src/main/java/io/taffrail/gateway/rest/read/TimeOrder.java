@@ -25,10 +25,13 @@ final class TimeOrder {
     private static final int FETCH_BYTES_MIN = 4 * 1024;
     private static final int FETCH_BYTES_OF_ALL = 4 * 1024 * 1024;
 
-    /** After how many bytes without a match a page ends. */
+    /** A page ends after this many bytes without a match. */
     private static final long FRUITLESS_BYTES_MAX = 64L * 1024 * 1024;
 
-    /** How many records are known ahead, of all partitions and at least of each. */
+    /**
+     * The number of records to scan ahead: the total for all partitions, and the minimum per
+     * partition.
+     */
     private static final int KNOWN_OF_ALL = 500_000;
 
     private static final int KNOWN_MIN = 16;
@@ -47,9 +50,8 @@ final class TimeOrder {
 
     /**
      * The records of a page.
-     *
-     * @param order for each record its number when they are counted partition by partition
-     * @param bytes how much they have as they are stored
+     * @param order for each record, its index when the records are read partition by partition
+     * @param bytes their stored size
      */
     record Selection(int[] order, long bytes, ResumeToken next) {}
 
@@ -104,9 +106,8 @@ final class TimeOrder {
     }
 
     /**
-     * Reads places and times of the next records.
-     *
-     * @return how many bytes were fetched
+     * Scans the offsets and timestamps of the next records.
+     * @return the number of bytes fetched
      */
     private long look(
             Pages.Query query,

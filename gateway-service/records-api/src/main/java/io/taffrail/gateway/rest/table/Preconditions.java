@@ -6,7 +6,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.table.ConditionalWrite;
 import io.taffrail.gateway.table.RecordTag;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request requires of the present record, by its headers {@code If-Match} and {@code
- * If-None-Match} (RFC 9110). An empty list is a header that is not there.
+ * The conditions of the {@code If-Match} and {@code If-None-Match} headers (RFC 9110) on the
+ * current record. An empty list means that the header is absent.
  */
 record Preconditions(List<String> match, List<String> noneMatch) {
 
@@ -63,9 +63,8 @@ record Preconditions(List<String> match, List<String> noneMatch) {
     }
 
     /**
-     * Whether a write may replace the present record. The tag of either representation names it.
-     *
-     * @param present null when the key has no record
+     * Whether a write may replace the current record. The tag of either representation matches it.
+     * @param present null if the key has no record
      */
     boolean allowWrite(@Nullable RecordTag present) {
         if (present == null) {
@@ -76,14 +75,19 @@ record Preconditions(List<String> match, List<String> noneMatch) {
                 && !isKnown(present, present.ofValue());
     }
 
-    /** Whether {@code If-Match} holds. It compares strongly, so a weak tag matches nothing. */
+    /**
+     * Whether {@code If-Match} is satisfied. It uses strong comparison, so a weak tag never
+     * matches.
+     */
     boolean isMatch(RecordTag present) {
         return match.isEmpty()
                 || Stream.of(ANY, present.ofRecord(), present.ofValue(), present.withoutTopic())
                         .anyMatch(match::contains);
     }
 
-    /** Whether {@code If-None-Match} names the representation with that tag, weakly or not. */
+    /**
+     * Whether {@code If-None-Match} matches the representation with that tag, by weak comparison.
+     */
     boolean isKnown(RecordTag present, String tag) {
         return noneMatch.contains(ANY)
                 || Stream.of(tag, present.withoutTopic())
@@ -92,9 +96,8 @@ record Preconditions(List<String> match, List<String> noneMatch) {
     }
 
     /**
-     * The 412 for a key.
-     *
-     * @param tag of the present record, or null when there is none
+     * The 412 error for a key.
+     * @param tag the current record's tag, or null if there is no record
      */
     ProblemException failure(HttpCall call, String key, @Nullable String tag) {
         String detail = "key " + key + " currently has no record";
@@ -128,7 +131,7 @@ record Preconditions(List<String> match, List<String> noneMatch) {
     }
 
     static Problem problem(Rejected rejected) {
-        return rejected.reason() == Rejection.UNSUPPORTED_VERSION
+        return rejected.reason() == ErrorCode.UNSUPPORTED_VERSION
                 ? new Problem(
                         501, 501, "not-implemented", "Not implemented", rejected.message(), false)
                 : Problem.of(rejected);

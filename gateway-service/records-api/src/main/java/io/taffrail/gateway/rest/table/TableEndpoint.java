@@ -60,7 +60,7 @@ public final class TableEndpoint {
         this.searches = searches;
     }
 
-    /** All keys, or those with a prefix: a page, or a stream that ends. */
+    /** Sends all keys, or those with a prefix, as a page or a bounded stream. */
     public void list(HttpCall call, String topic) throws IOException, InterruptedException {
         List<TopicPartition> partitions = partitions(call, topic, SubscribeQuery.partitions(call));
         searches.table(
@@ -72,7 +72,7 @@ public final class TableEndpoint {
         return orProblem(subscriptions.partitions(right, wanted));
     }
 
-    /** One key: its record as JSON, or its value as it is. */
+    /** Sends the record of one key as JSON, or its raw value. */
     public void record(HttpCall call, String topic, String keyText)
             throws IOException, InterruptedException {
         List<TopicPartition> partitions = partitions(call, topic, List.of());
@@ -115,7 +115,7 @@ public final class TableEndpoint {
             call.caller().uses(QuotaKey.CONSUMER_BYTE_RATE, value.length);
             place(call, record.partition().partition(), record.offset());
             call.response().setHeader("Kafka-Timestamp", IsoTime.format(record.timestampMs()));
-            // What is stored may be a page with a script, which must not run here.
+            // The value may be HTML with a script, which must not run on this origin.
             call.response().setHeader("X-Content-Type-Options", "nosniff");
             call.send(200, BYTES, value, value.length);
             return;
@@ -126,7 +126,7 @@ public final class TableEndpoint {
         call.json(200, out.toByteArray());
     }
 
-    /** Where a record is, for answers that do not say it in their body. */
+    /** Sets the record's position as headers, for responses whose body does not include it. */
     static void place(HttpCall call, int partition, long offset) {
         call.response().setHeader("Kafka-Partition", Integer.toString(partition));
         call.response().setHeader("Kafka-Offset", Long.toString(offset));

@@ -26,14 +26,13 @@ import java.util.stream.Stream;
 
 /**
  * The key in a table's path.
- *
- * @param text as it is in the path
- * @param plain its bytes, as the scope of a token names it
- * @param stored the keys in the log that it may mean
+ * @param text the key as written in the path
+ * @param plain its bytes, as matched against a token's scope
+ * @param stored the keys in the log that it may refer to
  */
 record TableKeys(String text, byte[] plain, TableKey stored) {
 
-    /** Reads the key in its {@code key_format}. */
+    /** Parses the key according to {@code key_format}. */
     static TableKeys of(HttpCall call, String topic, String text, KnownSchemas schemas) {
         DataFormat format = call.dataFormat("key_format");
         if (format == DataFormat.BASE64) {
@@ -69,17 +68,17 @@ record TableKeys(String text, byte[] plain, TableKey stored) {
         return bytes;
     }
 
-    /** The key as each schema of the topic's keys encodes it. A new record gets the first. */
+    /** The key as encoded by each of the topic's key schemas. A new record uses the first. */
     private static List<byte[]> encoded(String topic, byte[] plain, KnownSchemas schemas) {
         return orProblem(KeyVersions.of(schemas, topic)).forms(plain);
     }
 
-    /** The records of the one key that the path means. Blocks. */
+    /** Looks up the records of the key that the path refers to. Blocks. */
     Answer<KeyLookup> find(TableReader reader, List<TopicPartition> partitions) {
         return reader.find(partitions, stored, Map.of()).join();
     }
 
-    /** Where else the key is stored than in its latest record. Blocks. */
+    /** The key's other encodings and partitions, besides those of its latest record. Blocks. */
     Stream<StoredKey> others(TableReader reader, UUID topicId, KeyLookup found) {
         TableRecord latest = found.latest();
         byte[] key = latest == null ? stored.forms().getFirst() : latest.candidate();

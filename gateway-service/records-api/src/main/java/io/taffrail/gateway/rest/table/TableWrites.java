@@ -50,9 +50,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code PUT} and {@code DELETE /topics/{t}/table/{key}}: a new latest record for a key. With
- * {@code If-Match} or {@code If-None-Match} the leader of the partition decides, since others may
- * write after this gateway has looked.
+ * {@code PUT} and {@code DELETE /topics/{t}/table/{key}}: writes a new latest record for a key.
+ * With {@code If-Match} or {@code If-None-Match}, the partition leader makes the final check,
+ * because other clients may write after this gateway's lookup.
  */
 public final class TableWrites {
 
@@ -67,7 +67,7 @@ public final class TableWrites {
     private final KnownSchemas schemas;
 
     /**
-     * @param recordsIn counts the records that were taken
+     * @param recordsIn counts the accepted records
      */
     public TableWrites(
             WritePipeline pipeline,
@@ -110,7 +110,7 @@ public final class TableWrites {
         Preconditions conditions = Preconditions.of(call);
         if (!conditions.areNone()) {
             TableWriteOptions.requireNoIdempotencyKey(call);
-            // The response reveals the present record.
+            // The response reveals the current record.
             call.require(Operation.READ, ResourceKind.TOPIC, name);
         }
         Rejected overQuota = caller.overQuota(QuotaKey.PRODUCER_BYTE_RATE);
@@ -126,7 +126,7 @@ public final class TableWrites {
                             "the keys of topic " + name + " have a schema: omit key_format"));
         }
         TableKeys key = TableKeys.of(call, name, keyText, schemas);
-        // Before the lookup, whose outcome reveals whether the key exists.
+        // Authorize before the lookup, whose result reveals whether the key exists.
         Rejected objection = caller.objectionToKey(key.plain());
         if (objection != null) {
             throw new ProblemException(Problem.of(objection));
@@ -198,7 +198,7 @@ public final class TableWrites {
             } else if (conditions.areNone()) {
                 KeyLookup found = find(value);
                 if (value == null && found != null && found.latest() == null) {
-                    // Completes a deletion that has left out some encodings of the key.
+                    // Completes an earlier deletion that missed some encodings of the key.
                     writeAll(otherTombstones(found));
                     throw new ProblemException(key.absence(topic.name()));
                 }
@@ -208,7 +208,7 @@ public final class TableWrites {
             }
         }
 
-        /** Like {@link #find}, but the key of a deletion must exist. */
+        /** Like {@link #find}, but a key to be deleted must exist. */
         private @Nullable KeyLookup lookUp(byte @Nullable [] value) {
             KeyLookup found = find(value);
             if (value == null && found != null && found.latest() == null) {
@@ -217,7 +217,10 @@ public final class TableWrites {
             return found;
         }
 
-        /** The key's records, or null for a PUT that does without a large table. */
+        /**
+         * The key's records, or null for a PUT that skips the lookup because the table is too
+         * large.
+         */
         private @Nullable KeyLookup find(byte @Nullable [] value) {
             KeyLookup found = findVisible(value);
             if (value != null || found == null || found.latest() != null) {
@@ -227,7 +230,7 @@ public final class TableWrites {
             return findVisible(null);
         }
 
-        /** An open transaction of any key may hide the record to delete. */
+        /** An open transaction for any key may hide the record to delete. */
         private void awaitTransactions() {
             orProblem(transactions.awaitAll(partitions).join())
                     .ifPresent(hidden -> {
@@ -255,7 +258,10 @@ public final class TableWrites {
             return orProblem(answer);
         }
 
-        /** Always 200, since a retry cannot tell whether the first request created the key. */
+        /**
+         * Always responds with 200, because a retry cannot determine whether the first request
+         * created the key.
+         */
         private void runOnce(RequestKey once, byte @Nullable [] value)
                 throws IOException, InterruptedException {
             if (value != null) {
@@ -263,7 +269,7 @@ public final class TableWrites {
             }
             Places places =
                     pipeline.writeOnce(call, once, topic, form.done(), () -> records(value));
-            // The next read should see it, unless another transaction stays open.
+            // Wait so that the next read sees the record, unless another transaction stays open.
             var partition = new TopicPartition(topic.name(), places.partition(0));
             var _ = transactions.awaitEnd(partition, places.offset(0)).join();
             respond(RecordPosition.first(places), 200, value != null);
@@ -278,7 +284,10 @@ public final class TableWrites {
                     : Stream.concat(Stream.of(first), otherTombstones(found).stream()).toList();
         }
 
-        /** Without them, the record of another partition or encoding would become the latest. */
+        /**
+         * Without these tombstones, a record in another partition or encoding would become the
+         * latest.
+         */
         private List<NewRecord> otherTombstones(KeyLookup found) {
             return key.others(reader, topic.id(), found)
                     .map(newRecord(null)::withStoredKey)
@@ -325,7 +334,7 @@ public final class TableWrites {
             }
         }
 
-        /** The request, as a conditional write needs it. */
+        /** Adapts the request to a conditional write. */
         private final class IfUnchanged implements ConditionalWrite.Request {
 
             private final byte @Nullable [] value;
@@ -375,7 +384,7 @@ public final class TableWrites {
         private Answer<NewRecord> encode(@Nullable TableRecord latest, byte @Nullable [] value) {
             NewRecord record = newRecord(value);
             record = latest == null ? record : record.withStoredKey(latest.storedKey());
-            // Another form of the key would be another key.
+            // Another encoding of the key would be a different key.
             RecordForm now = latest == null ? form : form.withStoredKey();
             return now.encode(
                     RequestedEncoding.of(call, schemas)

@@ -8,7 +8,7 @@ import io.taffrail.gateway.rest.read.ProxyFormats;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The media type of an answer with records, which must be the format that its consumer has. */
+/** Negotiates the media type of a response with records, which must match the consumer's format. */
 final class AcceptedFormat {
 
     private static final Pattern WITH_FORMAT =
@@ -18,8 +18,8 @@ final class AcceptedFormat {
     private AcceptedFormat() {}
 
     /**
-     * @throws ProblemException 40601 when Accept names other formats only, 406 when it names no
-     *     supported one
+     * @throws ProblemException 40601 if Accept lists only other formats, or 406 if it lists no
+     * supported media type
      */
     static String mediaType(HttpCall call, DataFormat format) {
         String ours = ProxyFormats.mediaType(format);

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The brokers that are alive, by their ids, as version 2 lists them. */
+/** Lists the ids of the live brokers in the REST proxy v2 format. */
 @RestController
 @Tag(name = "topics (v2)")
 public final class BrokersController {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies of requests to a REST consumer, whatever media type they claim. */
+/** The request bodies of a REST consumer. They are parsed regardless of the declared media type. */
 final class ConsumerBody {
 
     record Subscription(
@@ -85,7 +85,7 @@ final class ConsumerBody {
         return JsonBody.read(JsonBody.orEmptyObject(text), type, Problem::unprocessable);
     }
 
-    /** In the order of the entries, without those whose value is null. */
+    /** Keeps the order of the entries, and omits those whose value is null. */
     static <V> Map<TopicPartition, V> byPartition(
             @Nullable List<Entry> entries, Function<Entry, @Nullable V> value) {
         Map<TopicPartition, V> values = new LinkedHashMap<>();
@@ -98,7 +98,7 @@ final class ConsumerBody {
         return values;
     }
 
-    /** Partitions as they stand in a query, {@code topic:0} each. */
+    /** Parses the partitions in a query, each written as {@code topic:0}. */
     static List<TopicPartition> partitions(List<String> query) {
         List<TopicPartition> partitions = new ArrayList<>();
         for (String list : query) {

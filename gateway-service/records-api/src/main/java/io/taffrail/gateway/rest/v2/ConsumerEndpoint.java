@@ -36,10 +36,10 @@ import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The requests to one consumer instance: all paths below its own. */
+/** Handles the requests for all paths under one consumer instance. */
 final class ConsumerEndpoint {
 
-    /** The number of the batch that an answer brings; {@code ?retry=} asks for it once more. */
+    /** The batch number of a response. {@code ?retry=} requests that batch again. */
     static final String BATCH_HEADER = "Kafka-Batch";
 
     static final String MEDIA_TYPE = "application/vnd.kafka.v2+json";
@@ -124,14 +124,17 @@ final class ConsumerEndpoint {
         }
     }
 
-    /** A number from 0, cut to the bound as the proxies do; -1 is the default. */
+    /**
+     * Parses a non-negative number and caps it at the maximum, as the REST proxies do. -1 selects
+     * the default.
+     */
     private static long bounded(HttpCall call, String name, long otherwise, long max) {
         long number = call.longNumber(name, otherwise, -1, Long.MAX_VALUE);
         return number < 0 ? otherwise : Math.min(number, max);
     }
 
     /**
-     * Commits offsets. The kind of client decides what its offsets mean. Strimzi's bridge answers
+     * Commits offsets. Their meaning depends on the kind of client. Strimzi's bridge responds
      * without a body.
      */
     void commit(HttpCall call, PullConsumer consumer, byte[] bytes)
@@ -157,7 +160,7 @@ final class ConsumerEndpoint {
         send(call, results);
     }
 
-    /** Some clients cannot send a body with GET, so the query will do as well. */
+    /** Some clients cannot send a body with GET, so query parameters are also accepted. */
     void committed(HttpCall call, PullConsumer consumer, byte[] bytes) throws IOException {
         var body = ConsumerBody.read(call, bytes, Partitions.class);
         List<String> query = call.queryAll("partition");

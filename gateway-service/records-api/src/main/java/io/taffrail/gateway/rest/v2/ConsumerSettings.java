@@ -16,10 +16,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a new consumer, with the names of Confluent's proxy or of Strimzi's bridge. The
- * defaults are Kafka's: records from the log's end, committed by the consumer itself. Records of
- * transactions are an exception: only committed ones are read, as in every API of the gateway. The
- * client id has no effect, so every value is valid.
+ * The settings of a new consumer, under the names of Confluent's proxy or Strimzi's bridge. The
+ * defaults are Kafka's: start at the end of the log, and commit automatically. The exception is the
+ * isolation level, which is {@code read_committed} as in all gateway APIs. The client id has no
+ * effect, so any value is valid.
  */
 @JsonIgnoreProperties("client.id")
 record ConsumerSettings(
@@ -36,7 +36,7 @@ record ConsumerSettings(
     private static final int TIMEOUT_MS_DEFAULT = 1_000;
     private static final int BYTES_MIN_MAX = 10_000_000;
 
-    /** Null if the gateway is to choose one. */
+    /** Null if the gateway should generate a name. */
     @Nullable String instanceName() {
         String given = name == null ? id : name;
         return given == null || given.isEmpty() ? null : given;
@@ -47,7 +47,7 @@ record ConsumerSettings(
                 format(requireNonNullElse(format, "binary")),
                 reset(requireNonNullElse(reset, "latest")),
                 commitsItself(),
-                // A poll waits for at least one record until its time is up.
+                // A poll waits for at least one record until it times out.
                 Math.max(1, bounded("fetch.min.bytes", fetchBytesMin, 1, 0, BYTES_MIN_MAX)),
                 Math.min(
                         ConsumerEndpoint.TIMEOUT_MS_MAX,
@@ -62,8 +62,8 @@ record ConsumerSettings(
     }
 
     /**
-     * Strimzi's bridge has its own names for two settings, which Confluent's proxy refuses. A
-     * client that commits itself must use one of them, since the default is automatic commits.
+     * Detects a client of Strimzi's bridge by two setting names that Confluent's proxy rejects. A
+     * client that commits manually must use one of them, because commits are automatic by default.
      */
     private Offsets offsets() {
         boolean isStrimzis = autoCommit == null && (strimziAutoCommit != null || isolation != null);
@@ -115,7 +115,7 @@ record ConsumerSettings(
         };
     }
 
-    /** A number within bounds, or -1 for the default. */
+    /** Parses a number within a range. -1 selects the default. */
     private static int bounded(
             String name, @Nullable String text, int otherwise, int min, int max) {
         if (text == null || text.equals("-1")) {

@@ -18,9 +18,7 @@ import io.taffrail.gateway.stream.StartPosition;
 import io.taffrail.gateway.stream.Subscriptions;
 import java.io.IOException;
 
-/**
- * Creates the REST consumers under {@code /consumers}, and finds them here or on another gateway.
- */
+/** Creates REST consumers under {@code /consumers}, and locates them on this or another gateway. */
 public final class ConsumersServlet extends RouteServlet {
     private static final long serialVersionUID = 1L;
 
@@ -136,7 +134,7 @@ public final class ConsumersServlet extends RouteServlet {
     private record Created(
             @JsonProperty("instance_id") String name, @JsonProperty("base_uri") String address) {}
 
-    /** The instance's address as the client can reach it: behind a proxy, through the proxy. */
+    /** The instance's URL as seen by the client, which may be behind a proxy. */
     private static String address(HttpCall call, PullConsumer consumer) {
         return ClientAddress.base(call.request())
                 + "/consumers/"

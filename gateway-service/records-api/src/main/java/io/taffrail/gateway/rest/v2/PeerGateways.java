@@ -25,12 +25,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Forwards a request to the gateway that has the consumer, since a load balancer does not know it.
- * A request is forwarded only once: a gateway that gets it from another one answers it.
+ * Forwards a request to the gateway that hosts the consumer, which a load balancer cannot know. A
+ * request is forwarded at most once: the receiving gateway responds itself.
  */
 final class PeerGateways {
 
-    /** On an answer: the consumer is not here, so others may be asked. */
+    /**
+     * The response header that means the consumer is not on this gateway, so others may be tried.
+     */
     static final String NOT_HERE = "Taffrail-Consumer-Elsewhere";
 
     private static final Duration PROMPT = Duration.ofSeconds(15);
@@ -50,7 +52,7 @@ final class PeerGateways {
     private final Supplier<MetadataImage> image;
     private final PeerClient client;
 
-    /** The gateway that had a consumer the last time, to be asked first. */
+    /** The last known gateway of each consumer, which is tried first. */
     private final ConcurrentHashMap<List<String>, Integer> places = new ConcurrentHashMap<>();
 
     PeerGateways(Supplier<MetadataImage> image, PeerClient client) {
@@ -59,10 +61,9 @@ final class PeerGateways {
     }
 
     /**
-     * Lets the gateway that has the consumer answer.
-     *
-     * @return false when no gateway has it, so that this one answers
-     * @throws ProblemException when one that may have it cannot be asked
+     * Relays the response of the gateway that hosts the consumer.
+     * @return false if no gateway hosts it, so that this gateway must respond
+     * @throws ProblemException if a gateway that may host it is unreachable
      */
     boolean pass(HttpCall call, byte[] body, String group, String name)
             throws IOException, InterruptedException {
@@ -117,7 +118,7 @@ final class PeerGateways {
     }
 
     /**
-     * Closes the forwarded poll when the client closes its own, so that the peer takes no records.
+     * Cancels the forwarded poll when the client disconnects, so that the peer consumes no records.
      */
     private HttpResponse<InputStream> poll(HttpRequest request)
             throws IOException, InterruptedException {
@@ -173,7 +174,7 @@ final class PeerGateways {
         content.transferTo(response.getOutputStream());
     }
 
-    /** Whether a gateway that can be reached has the consumer. */
+    /** Whether a reachable gateway hosts the consumer. */
     boolean have(HttpCall call, String group, String name) throws InterruptedException {
         String target =
                 "/consumers/"
@@ -196,7 +197,7 @@ final class PeerGateways {
         return false;
     }
 
-    /** The other active gateways, first the one that had the consumer the last time. */
+    /** The other active gateways, starting with the consumer's last known gateway. */
     private List<NodeImage> others(List<String> key) {
         Integer known = places.get(key);
         List<NodeImage> others = new ArrayList<>();

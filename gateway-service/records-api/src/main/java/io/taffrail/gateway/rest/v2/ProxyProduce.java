@@ -31,9 +31,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /topics/{t}} as version 2 of the REST proxies has it: records in an envelope,
- * answered with 200 and an error code per record. The media type says how keys and values are
- * written.
+ * {@code POST /topics/{t}} of the REST proxy v2 API. The records are in an envelope, and the
+ * response is 200 with an error code per record. The media type determines the encoding of keys and
+ * values.
  */
 public final class ProxyProduce {
 
@@ -51,11 +51,11 @@ public final class ProxyProduce {
     }
 
     /**
-     * @param partition where all records go, or -1
+     * @param partition the partition for all records, or -1
      */
     public void post(HttpCall call, String topicName, int partition)
             throws IOException, InterruptedException {
-        // Before the body is read, which may be long.
+        // Check before reading the body, which may be long.
         DataFormat format = format(call, topicName);
         RequestKey key = RequestKey.of(call);
         boolean isAsync = key == null && call.flag("async");
@@ -81,10 +81,10 @@ public final class ProxyProduce {
         }
     }
 
-    /** How the records of a request are written. */
+    /** The encoding and partition of a request's records. */
     private record Form(DataFormat format, ProxySchemas schemas, int partition, long nowMs) {}
 
-    /** No schema is registered for a topic that is not there. */
+    /** No schema is registered for a topic that does not exist. */
     private ProxySchemas schemas(
             HttpCall call, byte[] body, DataFormat format, Supplier<TopicImage> topic) {
         if (!format.needsSchema() || recordsArray(body) == null) {
@@ -131,7 +131,7 @@ public final class ProxyProduce {
             out.ascii(",\"error_code\":null,\"error\":null}");
         } else {
             Problem problem = Problem.of(refusal);
-            // The topic exists, so it is the partition that does not.
+            // The topic exists, so the error refers to the partition.
             boolean isPartition = problem.errorCode() == Problem.UNKNOWN_TOPIC;
             out.ascii("{\"partition\":null,\"offset\":null,\"error_code\":");
             out.number(isPartition ? Problem.UNKNOWN_PARTITION : problem.errorCode())

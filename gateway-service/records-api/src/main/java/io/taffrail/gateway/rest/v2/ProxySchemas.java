@@ -13,10 +13,9 @@ import io.taffrail.schema.format.Misfit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schemas of one request of the proxies' version 2, which all of its records have.
- *
- * @param keys null when keys have none
- * @param values null when values have none
+ * The schemas of one REST proxy v2 request, which apply to all its records.
+ * @param keys null if keys have no schema
+ * @param values null if values have no schema
  */
 record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
 
@@ -26,7 +25,10 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
     private static final int NO_VALUE_SCHEMA = 42202;
     private static final int MISFIT = 42203;
 
-    /** Reads {@code key_schema}, {@code key_schema_id} and those of values from a JSON object. */
+    /**
+     * Reads {@code key_schema}, {@code key_schema_id} and their counterparts for values from a JSON
+     * object.
+     */
     static ProxySchemas of(byte[] body, DataFormat format, RequestSchemas schemas) {
         SchemaType type =
                 switch (format) {
@@ -66,8 +68,8 @@ record ProxySchemas(@Nullable Chosen keys, @Nullable Chosen values) {
     }
 
     /**
-     * @param record whose key and value are JSON
-     * @param index its number in the request, from 0
+     * @param record a record whose key and value are JSON
+     * @param index its zero-based index in the request
      */
     NewRecord encode(NewRecord record, int index) {
         NewRecord keyed = encode(record, true, keys, index);

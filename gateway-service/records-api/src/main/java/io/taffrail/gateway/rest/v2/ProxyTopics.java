@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Topics and partitions in the shapes of the REST proxies' version 2. */
+/** Topics and partitions in the format of the REST proxy v2 API. */
 public final class ProxyTopics {
 
     private record Topic(String name, Map<String, String> configs, List<Partition> partitions) {}

@@ -4,7 +4,7 @@ import io.taffrail.gateway.consume.PullRefused;
 import io.taffrail.gateway.http.Problem;
 import io.taffrail.kernel.fault.Rejected;
 
-/** The numbers that version 2 of the REST proxies has for what consumers are refused. */
+/** Maps consumer errors to the error codes of the REST proxy v2 API. */
 final class PullProblems {
 
     private PullProblems() {}

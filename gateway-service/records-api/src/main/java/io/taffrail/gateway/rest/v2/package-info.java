@@ -1,5 +1,5 @@
 /**
- * Version 2 of the REST proxies (Confluent's, Strimzi's, Redpanda's and Karapace's). Its consumers
+ * The REST proxy v2 API, as implemented by Confluent, Strimzi, Redpanda and Karapace. Its consumers
  * are in {@code consume}. Each request runs on a virtual thread, which may block.
  */
 @NullMarked

@@ -26,7 +26,7 @@ import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.access.Webhook.Secret;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.ConfigResource;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import io.taffrail.kernel.metadata.RulesLevels;
@@ -156,7 +156,7 @@ public final class WebhookEndpoint {
         WebhookServices shared = workers.services();
         String objection = shared.targets().objection(asked.url, shared.resolver());
         if (objection != null) {
-            orProblem(new Rejected(Rejection.POLICY_VIOLATION, objection));
+            orProblem(new Rejected(ErrorCode.POLICY_VIOLATION, objection));
         }
         var webhook =
                 new Webhook(
@@ -331,13 +331,13 @@ public final class WebhookEndpoint {
         call.empty(204);
     }
 
-    /** The route table has only the permission on the topic. */
+    /** The route table checks only the permission on the topic. */
     private static void authorize(HttpCall call, Webhook.Id id, Operation onGroup) {
         // A webhook would outlive the token, and ignore its restrictions.
         if (call.caller().scope() != null) {
             orProblem(
                     new Rejected(
-                            Rejection.GROUP_AUTHORIZATION_FAILED,
+                            ErrorCode.GROUP_AUTHORIZATION_FAILED,
                             "a browser token is not valid for webhooks: use a password or an API key"));
         }
         call.require(onGroup, ResourceKind.GROUP, id.group());

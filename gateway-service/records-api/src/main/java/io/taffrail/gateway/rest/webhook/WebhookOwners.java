@@ -8,7 +8,7 @@ import io.taffrail.gateway.rest.peer.PeerClient;
 import io.taffrail.gateway.webhook.WebhookWorkers;
 import io.taffrail.kernel.access.Webhook;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import java.io.IOException;
@@ -24,10 +24,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reaches the gateways that deliver webhooks, which alone know their states and attempts. */
+/**
+ * Queries the gateways that deliver webhooks, because only they know the webhooks' states and
+ * attempts.
+ */
 final class WebhookOwners {
 
-    /** Longer than a test request. */
+    /** Longer than the timeout of a test request. */
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     private static final String UNKNOWN = "unknown";
@@ -49,7 +52,7 @@ final class WebhookOwners {
         return owner != null && peers.isPeer(owner) && !PeerClient.isForwarded(call) ? owner : null;
     }
 
-    /** Has the webhook's gateway respond to a request without a body, unless it is this one. */
+    /** Forwards a request without a body to the webhook's gateway, unless that is this gateway. */
     boolean forward(HttpCall call, Webhook.Id id) throws IOException, InterruptedException {
         NodeImage owner = peerOf(call, id);
         if (owner == null) {
@@ -71,7 +74,7 @@ final class WebhookOwners {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
-                                    Rejection.COORDINATOR_NOT_AVAILABLE,
+                                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
                                     "%s, and it delivers %s: retry"
                                             .formatted(PeerClient.describe(owner, e), id))));
         }
@@ -87,8 +90,7 @@ final class WebhookOwners {
 
     /**
      * Sends one request to each other gateway that delivers some of the webhooks.
-     *
-     * @param topic of all of them, or {@code *}
+     * @param topic the topic of all the webhooks, or {@code *}
      */
     Map<Webhook.Id, Status> statuses(HttpCall call, String topic, List<Webhook.Id> ids)
             throws InterruptedException {

@@ -45,7 +45,10 @@ final class WebhookViews {
         this.queues = new QueueAdministration(services);
     }
 
-    /** Those that the caller may describe. Another gateway needs only their states. */
+    /**
+     * Lists the webhooks that the caller may describe. A forwarding gateway needs only their
+     * states.
+     */
     List<Object> list(HttpCall call, String topic) throws InterruptedException {
         Access caller = call.caller().now();
         List<Webhook> found =

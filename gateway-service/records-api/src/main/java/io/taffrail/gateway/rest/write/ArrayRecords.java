@@ -6,7 +6,7 @@ import io.taffrail.gateway.produce.NewRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The records of a JSON array, whose body is on the heap and counted already. */
+/** The records of a JSON array. The body is on the heap and already accounted for. */
 public final class ArrayRecords implements RecordSource {
 
     private static final int PORTION_BYTES = BodyReader.PORTION_BYTES;
@@ -16,19 +16,19 @@ public final class ArrayRecords implements RecordSource {
     private boolean hasNext;
     private int index;
 
-    /** Makes a record of the element that the array stands on. */
+    /** Converts the array's current element to a record. */
     @FunctionalInterface
     public interface Reader {
 
         /**
-         * @param index the element's number, from 0
-         * @throws ProblemException when it is not a record
+         * @param index the element's zero-based index
+         * @throws ProblemException if the element is not a record
          */
         NewRecord read(JsonArray at, int index);
     }
 
     /**
-     * @param elements before the first one
+     * @param elements positioned before the first element
      */
     public ArrayRecords(JsonArray elements, Reader reader) {
         this.elements = elements;

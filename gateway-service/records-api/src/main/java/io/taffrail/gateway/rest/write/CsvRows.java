@@ -32,13 +32,13 @@ final class CsvRows {
     private static final String SOURCE = "the body";
     private static final int PORTION_BYTES = 256 * 1024;
 
-    /** The rows as JSON, their encoded form, the batch that they go into, and its copy. */
+    /** Covers the rows as JSON, their encoded form, their batch, and its copy. */
     private static final int HEAP_PER_BYTE = 5;
 
-    /** The parser's buffer, the cell, and the JSON as a string and as bytes. */
+    /** Covers the parser's buffer, the cell, and the JSON as a string and as bytes. */
     private static final int HEAP_PER_ROW_CHAR = 8;
 
-    /** The sample, and its rows for each separator that is tried. */
+    /** Covers the sample, and its rows for each candidate separator. */
     private static final int HEAP_PER_SAMPLE_CHAR = 32;
 
     private final CsvOptions options;
@@ -64,7 +64,7 @@ final class CsvRows {
                             "The request has both a key and key_column. Omit one of them."));
         }
         this.keyFormat = call.dataFormat("key_format");
-        // The schema may have been registered just now, at another gateway.
+        // The schema may have just been registered through another gateway.
         schemas.catchUp();
         TopicSubjects subjects = TopicSubjects.of(topic);
         this.target =
@@ -95,13 +95,13 @@ final class CsvRows {
                 e.isSchemaViolation() ? Problem.unprocessable(detail) : Problem.badRequest(detail));
     }
 
-    /** What was assumed or skipped while the body was read. */
+    /** Warnings about assumptions made and data skipped while reading the body. */
     Set<String> warnings() {
         return warnings;
     }
 
     /**
-     * @param body in UTF-8 if it had a byte-order mark or a charset
+     * @param body already converted to UTF-8 if it had a byte-order mark or a charset
      */
     RecordSource records(HeldBytes body, long nowMs) {
         InputStream bytes = body.stream();

@@ -31,7 +31,7 @@ final class EventRequest {
         return call.mediaType().equals(StructuredEvent.BATCH_MEDIA_TYPE);
     }
 
-    /** Whether the request is one event: by its type, or because its headers have attributes. */
+    /** Whether the request is a single event, based on its media type or its attribute headers. */
     static boolean isEvent(HttpCall call) {
         if (isStructured(call)) {
             return true;
@@ -44,13 +44,13 @@ final class EventRequest {
         return false;
     }
 
-    /** Whether the body is a whole event, and so text, and not only its data. */
+    /** Whether the body is a whole event, and therefore text, rather than only the event's data. */
     static boolean isStructured(HttpCall call) {
         return call.mediaType().startsWith(ANY_FORMAT);
     }
 
     /**
-     * @param isDataAlone whether the topic's values are data, and never whole events
+     * @param isDataAlone whether the topic's values are only event data, never whole events
      */
     static NewRecord event(HttpCall call, byte[] body, long nowMs, boolean isDataAlone) {
         String contentType = call.request().getContentType();

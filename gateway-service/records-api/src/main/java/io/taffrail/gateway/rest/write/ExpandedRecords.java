@@ -6,7 +6,7 @@ import io.taffrail.gateway.memory.ReservedMemory;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.transaction.Admission;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /** The memory that the records of one atomic write take beyond twice their size in the request. */
@@ -33,7 +33,7 @@ public final class ExpandedRecords implements Admission.Expansion, AutoCloseable
         long limit = budget.bytesMax() / 2 / WritePipeline.HEAP_PER_STORED_BYTE;
         if (excessBytes > limit) {
             return new Rejected(
-                    Rejection.RECORD_LIST_TOO_LARGE,
+                    ErrorCode.RECORD_LIST_TOO_LARGE,
                     "encoding adds more than %d bytes to the records of this atomic write: send them in several requests, or increase taffrail.gateway.request-bytes-max"
                             .formatted(limit));
         }
@@ -43,7 +43,7 @@ public final class ExpandedRecords implements Admission.Expansion, AutoCloseable
         return reserved != null
                 ? null
                 : new Rejected(
-                        Rejection.THROTTLING_QUOTA_EXCEEDED,
+                        ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                         "no memory is available for the encoded records: retry in a second");
     }
 

@@ -11,8 +11,8 @@ import io.taffrail.gateway.memory.ReservedMemory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory for a record of a stream that has not come whole yet. It is asked for when a record is
- * long; those of most streams never are.
+ * Reserves memory for a partially received record of a stream. Only long records need it, so most
+ * streams reserve nothing.
  */
 final class GrowingRecord implements Growth, AutoCloseable {
 
@@ -30,12 +30,12 @@ final class GrowingRecord implements Growth, AutoCloseable {
     }
 
     /**
-     * @throws ProblemException when there is no memory for it
+     * @throws ProblemException if the memory is not available
      */
     @Override
     public void growTo(int bytes) throws InterruptedException {
-        // The present memory is given back first: two requests that hold memory and wait for more
-        // could wait for each other.
+        // Release the current reservation first: two requests that hold memory and wait for more
+        // could deadlock.
         close();
         long needed = COPIES * (long) bytes;
         taken =

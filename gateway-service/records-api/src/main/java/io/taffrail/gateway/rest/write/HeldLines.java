@@ -7,12 +7,12 @@ import io.taffrail.gateway.produce.NewRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The records of a complete text, of which only the next lines are on the heap. */
+/** The records of a fully received text. Only the next lines are on the heap. */
 final class HeldLines implements RecordSource {
 
     private static final int PORTION_BYTES = 256 * 1024;
 
-    /** The lines, the records cut out of them, the batch that they go into, and its copy. */
+    /** Covers the lines, the records parsed from them, their batch, and its copy. */
     private static final int HEAP_PER_BYTE = 5;
 
     private final HeldBytes text;
@@ -24,7 +24,7 @@ final class HeldLines implements RecordSource {
 
     /**
      * @param lines must not have read anything yet
-     * @throws ProblemException when the text is empty
+     * @throws ProblemException if the text is empty
      */
     HeldLines(HeldBytes text, NdjsonLines lines, long nowMs) {
         this.text = text;

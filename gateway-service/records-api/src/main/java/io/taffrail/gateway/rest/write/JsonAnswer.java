@@ -4,7 +4,7 @@ import io.taffrail.gateway.http.HttpCall;
 import io.taffrail.gateway.json.JsonBytes;
 import java.io.IOException;
 
-/** An answer that has a Content-Length when it is short, and is sent in parts when it is long. */
+/** A JSON response that has a Content-Length if it is short, and is sent in parts if it is long. */
 public final class JsonAnswer {
 
     private static final int PART_BYTES = 64 * 1024;
@@ -21,12 +21,12 @@ public final class JsonAnswer {
         this.mediaType = mediaType;
     }
 
-    /** Where to write what comes next. */
+    /** The buffer for the next output. */
     public JsonBytes part() {
         return part;
     }
 
-    /** Sends the written bytes once they are enough for a write. */
+    /** Sends the buffer if it has reached the part size. */
     public void sendIfFull() throws IOException {
         if (part.size() >= PART_BYTES) {
             send();

@@ -8,7 +8,7 @@ import io.taffrail.gateway.http.ProblemException;
 import io.taffrail.gateway.produce.NewRecord;
 import io.taffrail.gateway.table.RecordTag;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import io.taffrail.plan.Plan;
 import java.util.Base64;
@@ -33,7 +33,7 @@ public final class KeyDeletions {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
-                                    Rejection.UNKNOWN_TOPIC_OR_PARTITION,
+                                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                                     "Topic "
                                             + topicName
                                             + " has no partition "
@@ -52,7 +52,7 @@ public final class KeyDeletions {
     }
 
     /**
-     * @param tag of the key's current record
+     * @param tag the tag of the key's current record
      */
     public static Plan ofTableKey(TopicImage topic, RecordTag tag) {
         return Plan.of(

@@ -14,7 +14,7 @@ import io.taffrail.gateway.transaction.Places;
 import io.taffrail.gateway.transaction.TopicRecord;
 import io.taffrail.kernel.access.QuotaKey;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.RulesLevels;
 import io.taffrail.kernel.metadata.TopicImage;
@@ -25,15 +25,18 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * Writes the records of a request that has an idempotency key: all of them or none, and once. The
- * header {@code Idempotency-Replayed} tells a repeated request. Any refusal is an answer to the
- * whole request, and leaves the key free.
+ * Writes the records of a request with an idempotency key, atomically and at most once. The header
+ * {@code Idempotency-Replayed} marks the response to a repeated request. Any rejection applies to
+ * the whole request, and leaves the key unused.
  */
 public final class KeyedSender {
 
     static final String REPLAYED = "Idempotency-Replayed";
 
-    /** Rejections of the content. A caller without permission learns nothing about a key. */
+    /**
+     * The statuses that reject the content of a request. An unauthorized caller learns nothing
+     * about a key.
+     */
     private static final Set<Integer> MAY_HAVE_BEEN_VALID = Set.of(400, 404, 413, 422);
 
     private final TopicDirectory topics;
@@ -42,8 +45,8 @@ public final class KeyedSender {
     private final Runnable onRepeated;
 
     /**
-     * @param recordsIn counts the records that were taken
-     * @param onRepeated told of each request that was carried out before
+     * @param recordsIn counts the accepted records
+     * @param onRepeated called for each request that was already executed
      */
     public KeyedSender(
             TopicDirectory topics,
@@ -58,8 +61,7 @@ public final class KeyedSender {
 
     /**
      * Writes to one topic, and waits for the commit.
-     *
-     * @param key that has taken the body
+     * @param key must already include the body in its fingerprint
      */
     Places send(
             HttpCall call,
@@ -69,7 +71,7 @@ public final class KeyedSender {
         return send(call, () -> key.finish(call.caller(), topic), validation);
     }
 
-    /** The same for a transaction. */
+    /** Writes a transaction, and waits for the commit. */
     Places send(
             HttpCall call,
             RequestKey key,
@@ -90,8 +92,8 @@ public final class KeyedSender {
 
     /**
      * @param hashing called after the validation, which may create topics
-     * @param validation by today's schemas and settings, which may reject what an earlier request
-     *     with this key has written
+     * @param validation uses the current schemas and settings, which may reject records that an
+     * earlier request with this key has written
      */
     private Places send(
             HttpCall call, Supplier<Hashes> hashing, Supplier<Answer<AtomicWrite>> validation) {
@@ -121,13 +123,13 @@ public final class KeyedSender {
         return written.places();
     }
 
-    /** Below that level, gateways of earlier releases must find the key too. */
+    /** Below that feature level, gateways of earlier releases must also be able to find the key. */
     private IdempotencyKey current(Hashes hashes) {
         short level = topics.image().featureLevel(RulesLevels.FEATURE);
         return level >= RulesLevels.SCOPED_IDEMPOTENCY_KEYS ? hashes.scoped() : hashes.legacy();
     }
 
-    /** What the request wrote before the level was raised. */
+    /** Finds what the request wrote before the feature level was raised. */
     private Optional<Written> findLegacy(HttpCall call, Hashes hashes) {
         if (current(hashes).equals(hashes.legacy())) {
             return Optional.empty();
@@ -137,7 +139,7 @@ public final class KeyedSender {
         boolean isOfAnotherCaller =
                 call.caller().scope() != null
                         && found instanceof Answer.Refused<Optional<Written>>(Rejected why)
-                        && why.reason() == Rejection.INVALID_RECORD;
+                        && why.reason() == ErrorCode.INVALID_RECORD;
         return isOfAnotherCaller ? Optional.empty() : orProblem(found);
     }
 
@@ -155,7 +157,7 @@ public final class KeyedSender {
     }
 
     private static Problem problem(Rejected why) {
-        return why.reason() == Rejection.DUPLICATE_RESOURCE
+        return why.reason() == ErrorCode.DUPLICATE_RESOURCE
                 ? new Problem(409, 409, "under-way", "In progress", why.message(), true)
                 : Problem.of(why);
     }

@@ -5,7 +5,7 @@ import io.taffrail.gateway.json.IsoTime;
 import io.taffrail.gateway.json.JsonBytes;
 import org.jspecify.annotations.Nullable;
 
-/** The reports of an NDJSON stream: one line for each line, and one at the end for all. */
+/** The reports of an NDJSON stream: one line per input line, and a final summary. */
 final class LineReports implements ReportFormat {
 
     private final IsoTime time = new IsoTime();

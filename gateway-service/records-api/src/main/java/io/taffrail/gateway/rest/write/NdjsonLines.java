@@ -14,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a text into records: a line is a value with the key and the headers of its request, or with
- * {@code mode=record} an envelope. A line ends with a line feed, a carriage return or both, and one
- * of nothing but spaces is none. In a JSON text sequence (RFC 7464) a record separator begins each
- * text, and line feeds are only space.
+ * Splits text into records. Each line is a value with the key and headers of the request, or an
+ * envelope with {@code mode=record}. A line ends with LF, CR or CRLF, and blank lines are skipped.
+ * In a JSON text sequence (RFC 7464), each text starts with a record separator, and line feeds are
+ * whitespace.
  *
- * <p>Counts the lines of one request, so it is made for one.
+ * <p>An instance counts lines, so it serves one request.
  */
 final class NdjsonLines {
 
@@ -45,9 +45,8 @@ final class NdjsonLines {
     }
 
     /**
-     * Whether the request has {@code mode=record}, whatever its content type.
-     *
-     * @throws ProblemException if the mode is unknown, or other options cannot apply to it
+     * Whether the request has {@code mode=record}, regardless of its content type.
+     * @throws ProblemException if the mode is unknown, or conflicts with other options
      */
     static boolean hasEnvelopes(HttpCall call) {
         String mode = call.query("mode", "value");
@@ -76,7 +75,7 @@ final class NdjsonLines {
         return true;
     }
 
-    /** Up to where the bytes have whole records, while more may come. */
+    /** The end of the last complete record, given that more bytes may follow. */
     int wholeUntil(byte[] bytes, int to) {
         int at = to;
         while (at > 0 && !(isSequence ? bytes[at - 1] == SEPARATOR : isLineEnd(bytes[at - 1]))) {
@@ -86,7 +85,7 @@ final class NdjsonLines {
             return at;
         }
         if (at == 0) {
-            // A text without a separator is not a sequence, and is refused at once.
+            // A text without a separator is not a sequence, and is rejected immediately.
             return JsonScanner.skipSpace(bytes, 0, to) == to ? 0 : to;
         }
         // A complete text need not wait for the next one.
@@ -94,16 +93,15 @@ final class NdjsonLines {
         return isWhole ? to : at - 1;
     }
 
-    /** Whether a text can be cut at that position without cutting a record. */
+    /** Whether the position is a record boundary. */
     boolean mayCutAt(HeldBytes text, long at) {
         return isSequence ? text.at(at) == SEPARATOR : isLineEnd(text.at(at - 1));
     }
 
     /**
-     * Reads records up to the first that cannot be read, which {@link #takeProblem} then tells.
-     *
-     * @param recordsMax after how many to stop
-     * @return the position behind what was read
+     * Reads records until one is invalid. {@link #takeProblem} then returns its error.
+     * @param recordsMax the maximum number of records
+     * @return the position after the bytes that were read
      */
     int read(byte[] bytes, int from, int to, long nowMs, List<NewRecord> records, int recordsMax) {
         int start = from;
@@ -116,7 +114,7 @@ final class NdjsonLines {
         return start;
     }
 
-    /** The error of the record before the position that was returned last, or null. */
+    /** The error of the record before the last returned position, or null. */
     @Nullable Problem takeProblem() {
         Problem taken = problem;
         problem = null;
@@ -124,7 +122,7 @@ final class NdjsonLines {
     }
 
     private int line(byte[] bytes, int from, int to, long nowMs, List<NewRecord> records) {
-        // The line feed may come later than the carriage return that it belongs to.
+        // The line feed of a CRLF may arrive in a later read.
         int start = isAfterReturn && bytes[from] == '\n' ? from + 1 : from;
         int end = start;
         while (end < to && !isLineEnd(bytes[end])) {
@@ -183,7 +181,7 @@ final class NdjsonLines {
             }
             return;
         }
-        // Any text may be a line, such as a line of a log; a line that begins like JSON must be
+        // A line may be any text, such as a log line, but one that starts like JSON must be valid
         // JSON.
         boolean isJson = beginsAsJson(bytes, from, to);
         JsonFault fault =
@@ -201,7 +199,8 @@ final class NdjsonLines {
     }
 
     /**
-     * An object, or an array of objects, arrays or strings; a log's line may be {@code [INFO] x}.
+     * Matches an object, or an array of objects, arrays or strings. A log line may be {@code [INFO]
+     * x}.
      */
     private static boolean beginsAsJson(byte[] bytes, int from, int to) {
         int first = JsonScanner.skipSpace(bytes, from, to);

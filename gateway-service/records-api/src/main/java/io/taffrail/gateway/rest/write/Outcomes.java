@@ -15,12 +15,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcomes of the records of a body, in their order. Consecutive records with the same outcome
- * share an entry, so a million records of one partition take only a few.
+ * The outcomes of a body's records, in order. Consecutive records with the same outcome share an
+ * entry, so a million records of one partition need only a few.
  */
 public final class Outcomes implements AutoCloseable {
 
-    /** Partition, or the refusal's number below 0; how many; first offset; timestamp. */
+    /**
+     * An entry is: partition (negative for the index of a rejection), record count, first offset,
+     * timestamp.
+     */
     private static final int ENTRY_BYTES = 4 + 4 + 8 + 8;
 
     /** For all different errors of a request, which stay on the heap until the response is sent. */
@@ -41,14 +44,14 @@ public final class Outcomes implements AutoCloseable {
     private int messageChars;
     private @Nullable Rejected lastRefusal;
 
-    /** Receives the outcomes one after the other. */
+    /** Receives the outcomes in order. */
     @FunctionalInterface
     public interface Visitor {
 
         /**
-         * @param index the record's number, from 0
-         * @param offset -1 when it was not learned
-         * @param refusal why it was not written, or null
+         * @param index the record's zero-based index
+         * @param offset -1 if unknown
+         * @param refusal why the record was not written, or null
          */
         void visit(
                 int index, int partition, long offset, long timestampMs, @Nullable Rejected refusal)
@@ -140,12 +143,12 @@ public final class Outcomes implements AutoCloseable {
         return refusedCount;
     }
 
-    /** The last refusal, or null without one. */
+    /** The last rejection, or null if there is none. */
     @Nullable Rejected lastRefusal() {
         return lastRefusal;
     }
 
-    /** After the last one was added. */
+    /** Call only after all outcomes have been added. */
     public void forEach(Visitor visitor) throws IOException {
         store();
         int index = 0;

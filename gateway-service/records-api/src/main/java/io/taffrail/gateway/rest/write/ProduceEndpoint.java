@@ -26,9 +26,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /topics/{t}/records}: any body is one record, as its bytes; NDJSON is a batch, and
- * NDJSON of unknown length a stream. With {@code mode=csv} each row is a record. A CloudEvent is
- * stored as Kafka's clients of it expect. {@code DELETE} writes a tombstone.
+ * {@code POST /topics/{t}/records}. By default, the bytes of the body are one record. NDJSON is a
+ * batch, or a stream if its length is unknown. With {@code mode=csv}, each row is a record. A
+ * CloudEvent is stored in the form that Kafka clients for CloudEvents expect. {@code DELETE} writes
+ * a tombstone.
  */
 public final class ProduceEndpoint {
 
@@ -87,7 +88,7 @@ public final class ProduceEndpoint {
                         key);
             }
         } else if (isOneValue) {
-            // A retry may have been stored under an earlier size limit.
+            // A retried request may have been stored under an earlier size limit.
             if (key == null) {
                 requireFits(call, topic);
             }
@@ -100,13 +101,13 @@ public final class ProduceEndpoint {
         }
     }
 
-    /** A schema of values is one of the data, in whatever mode an event comes. */
+    /** A value schema describes the event's data, regardless of the content mode. */
     private boolean isDataAlone(TopicImage topic) {
         return pipeline.form(topic) instanceof Answer.Given<RecordForm>(RecordForm form)
                 && form.values() != null;
     }
 
-    /** The idempotency key of a request that can be repeated with the same answer. */
+    /** The request's idempotency key, which lets it be retried with the same response. */
     private static @Nullable RequestKey key(HttpCall call) {
         RequestKey key = RequestKey.of(call);
         if (key != null && ProduceRequest.acks(call) != Acks.ALL) {
@@ -125,7 +126,7 @@ public final class ProduceEndpoint {
         }
     }
 
-    /** A body that is too large for the topic need not be held. */
+    /** Rejects a body that is too large for the topic without buffering it. */
     private void requireFits(HttpCall call, TopicImage topic) {
         long announced = call.request().getContentLengthLong();
         boolean isPacked = call.header("Content-Encoding") != null;
@@ -203,7 +204,7 @@ public final class ProduceEndpoint {
         written.respond(call, topic.name(), hasOffset ? 201 : 202);
     }
 
-    /** Checked while parsing, so that nothing of the body is written. */
+    /** Checked during parsing, so that no part of the body is written. */
     private NewRecord requireKey(NewRecord record, TopicImage topic) {
         if (record.key() == null && topics.isCompacted(topic.name())) {
             throw new ProblemException(

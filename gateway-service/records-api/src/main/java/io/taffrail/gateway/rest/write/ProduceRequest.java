@@ -17,8 +17,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a produce request: key, partition, time and headers, as HTTP headers or in the
- * query.
+ * The options of a produce request: key, partition, timestamp and headers. They are given as HTTP
+ * headers or query parameters.
  */
 public record ProduceRequest(
         byte @Nullable [] key,
@@ -46,13 +46,13 @@ public record ProduceRequest(
         return headers.isEmpty() ? null : "headers";
     }
 
-    /** The record with that value and these options. */
+    /** Creates a record with the value and these options. */
     public NewRecord record(byte @Nullable [] value, long nowMs) {
         return new NewRecord(
                 key, value, headers, partition, timestampMs == null ? nowMs : timestampMs);
     }
 
-    /** The same for a value that the request declares to be JSON. */
+    /** Creates a record with a value that the request declares to be JSON. */
     NewRecord jsonRecord(byte[] value, long nowMs) {
         return new NewRecord(
                 key,
@@ -64,7 +64,7 @@ public record ProduceRequest(
                 DataOrigin.JSON);
     }
 
-    /** Notes whether the request declares its body, the record's value, to be JSON. */
+    /** Marks the record's value as JSON if the request declares that media type. */
     public static NewRecord typed(HttpCall call, NewRecord record) {
         return call.mediaType().equals("application/json") ? record.withJsonValue() : record;
     }
@@ -82,7 +82,10 @@ public record ProduceRequest(
         return acks;
     }
 
-    /** A response that can be repeated comes after the write. */
+    /**
+     * A request with an idempotency key is never asynchronous, because its response must be
+     * repeatable.
+     */
     static boolean isAsync(HttpCall call) {
         boolean isWanted = call.flag("async") || call.preference("respond-async") != null;
         return isWanted && !RequestKey.isIn(call);
@@ -100,7 +103,7 @@ public record ProduceRequest(
         }
         DataFormat format = call.dataFormat("key_format");
         if (format == DataFormat.BASE64) {
-            // A query turns an unencoded + into a space.
+            // Query decoding turns an unencoded + into a space.
             return base64Key("the key", text.replace(' ', '+'));
         }
         if (format.isNumber()) {
@@ -139,7 +142,7 @@ public record ProduceRequest(
                 return partition;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw new ProblemException(
                 Problem.badRequest("partition " + text + " is not a non-negative integer"));
@@ -191,7 +194,9 @@ public record ProduceRequest(
         return headers;
     }
 
-    /** The container reads header bytes as Latin-1; what was sent is mostly UTF-8. */
+    /**
+     * Restores the header's bytes, which the container decodes as Latin-1 but are usually UTF-8.
+     */
     private static byte[] utf8OfHeader(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }

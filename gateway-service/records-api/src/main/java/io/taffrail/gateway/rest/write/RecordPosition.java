@@ -36,7 +36,7 @@ public record RecordPosition(int partition, long offset, long timestampMs) {
                 delivery.partition(0), delivery.offset(0), delivery.timestampMs(0, record));
     }
 
-    /** {@code "partition":..,"offset":..,"timestamp":".."}; without an offset that is unknown. */
+    /** Writes {@code "partition":..,"offset":..,"timestamp":".."}. An unknown offset is omitted. */
     static void append(JsonBytes out, int partition, long offset, long timestampMs, IsoTime time) {
         out.ascii("\"partition\":").number(partition);
         if (offset >= 0) {

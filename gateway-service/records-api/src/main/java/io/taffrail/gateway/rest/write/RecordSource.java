@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The records of one body in their order, a portion at a time, so that a body of a million short
- * records need not be a million objects at once.
+ * Supplies the records of one body in order, a portion at a time, so that a body with a million
+ * short records does not create a million objects at once.
  */
 public interface RecordSource {
 
-    /** How many records a portion has at most. */
+    /** The maximum number of records in a portion. */
     int PORTION_RECORDS = 4096;
 
     boolean hasNext();
 
-    /** What the next portion takes of the heap until it is written. */
+    /** The heap that the next portion uses until it is written. */
     long nextHeapBytes();
 
     /**
-     * @throws ProblemException when a record cannot be read
+     * @throws ProblemException if a record cannot be parsed
      */
     List<NewRecord> next();
 
@@ -51,7 +51,7 @@ public interface RecordSource {
     }
 
     /**
-     * @param heapFactor how much more memory a portion takes with its conversion
+     * @param heapFactor the factor by which the conversion increases a portion's memory
      */
     default RecordSource map(int heapFactor, UnaryOperator<NewRecord> conversion) {
         RecordSource records = this;

@@ -6,27 +6,29 @@ import io.taffrail.gateway.produce.NewRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format in which a stream reports the outcomes of its records. The window calls this under its
- * lock, so a format may keep data about the records in flight, by their places.
+ * The format in which a stream reports the outcomes of its records. The window calls it with its
+ * lock held, so a format may keep state for the records in flight, indexed by slot.
  */
 public interface ReportFormat {
 
     String mediaType();
 
-    /** A record has taken a place, of {@link ReportWindow#PLACES}; what was there is reported. */
+    /**
+     * A record has taken one of the {@link ReportWindow#PLACES} slots. The slot's previous record
+     * has been reported.
+     */
     default void expected(int place, NewRecord record) {}
 
     /**
-     * @param offset -1 when it was not learned
+     * @param offset -1 if unknown
      */
     void delivered(JsonBytes out, int place, int partition, long offset, long timestampMs);
 
     void refused(JsonBytes out, Problem problem);
 
     /**
-     * The summary at the end.
-     *
-     * @param problem why the stream ended before its sender ended it, or null
+     * Writes the final summary.
+     * @param problem the error that ended the stream early, or null
      */
     void ended(JsonBytes out, long okCount, long failedCount, @Nullable Problem problem);
 }

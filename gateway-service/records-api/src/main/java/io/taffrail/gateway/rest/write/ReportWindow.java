@@ -13,16 +13,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivery reports between the producer, which learns outcomes in any order, and the response,
- * which has them in the order of the lines. The number of places limits the records in flight. The
- * lock guards all fields; the writing happens outside of it.
+ * Reorders delivery reports: the producer completes records in any order, and the response lists
+ * them in input order. The number of slots limits the records in flight. The lock guards all
+ * fields, and is not held while writing.
  */
 public final class ReportWindow implements Deliveries {
 
-    /** How many records may be in flight; their places are numbered from 0. */
+    /** The maximum number of records in flight. Their slots are numbered from 0. */
     public static final int PLACES = 4096;
 
-    /** Takes the place of a record that could not be read. */
+    /** A placeholder for a record that could not be parsed. */
     public static final NewRecord UNREADABLE =
             new NewRecord(null, null, List.of(), NewRecord.ANY_PARTITION, 0);
 
@@ -52,7 +52,7 @@ public final class ReportWindow implements Deliveries {
     }
 
     /**
-     * Waits for a free place, and returns how many of the wanted places are free; 0 after a
+     * Waits for a free slot, and returns how many of the requested slots are free, or 0 after a
      * failure.
      */
     public int awaitRoom(int wanted) throws InterruptedException {
@@ -83,7 +83,7 @@ public final class ReportWindow implements Deliveries {
     }
 
     /**
-     * @return the tag of the first of the records
+     * @return the tag of the first record
      */
     public int expect(List<NewRecord> records) {
         lock.lock();
@@ -127,7 +127,7 @@ public final class ReportWindow implements Deliveries {
         refused(firstTag, count, Problem.of(rejected));
     }
 
-    /** The same for one record that was never passed to the producer. */
+    /** Rejects a record that was never passed to the producer. */
     public void refused(int tag, Problem problem) {
         refused(tag, 1, problem);
     }
@@ -145,7 +145,7 @@ public final class ReportWindow implements Deliveries {
         }
     }
 
-    /** No more records will be expected. */
+    /** No more records will be added. */
     public void end() {
         lock.lock();
         try {
@@ -156,7 +156,7 @@ public final class ReportWindow implements Deliveries {
         }
     }
 
-    /** The stream ends because of an error of its sender, which is reported after the records. */
+    /** Ends the stream because of a client error, which is reported after the records. */
     public void endWith(Problem problem) {
         lock.lock();
         try {
@@ -176,7 +176,7 @@ public final class ReportWindow implements Deliveries {
         }
     }
 
-    /** Writes the reports, until the last one is out or the receiver is gone. */
+    /** Writes the reports until all are sent or the client disconnects. */
     public void run() {
         var lines = new JsonBytes(8 * 1024);
         try {
@@ -186,7 +186,7 @@ public final class ReportWindow implements Deliveries {
             summarize(lines);
             write(lines);
         } catch (IOException e) {
-            // The client has gone; the records that it sent are written all the same.
+            // The client has disconnected. The records that it sent are still written.
             breakOff();
         } catch (InterruptedException e) {
             breakOff();
@@ -200,7 +200,7 @@ public final class ReportWindow implements Deliveries {
         lines.clear();
     }
 
-    /** Takes the reports that are due; false when all are out. */
+    /** Collects the reports that are ready. Returns false when all have been sent. */
     private boolean gather(JsonBytes lines) throws InterruptedException {
         lock.lock();
         try {

@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code Idempotency-Key} of a request, and a fingerprint of what the request says: its method,
- * address, body, and the headers that make a record. The key may have quotes around it, as a string
- * of structured headers has (RFC 9651), whose parameters are ignored.
+ * The {@code Idempotency-Key} of a request, and a fingerprint of its method, URL, body and
+ * record-related HTTP headers. The key may be a quoted structured field string (RFC 9651), whose
+ * parameters are ignored.
  */
 public final class RequestKey {
 
@@ -45,7 +45,7 @@ public final class RequestKey {
         this.text = text;
     }
 
-    /** Null for a request without one. */
+    /** Null if the request has no key. */
     public static @Nullable RequestKey of(HttpCall call) {
         if (!isIn(call)) {
             return null;
@@ -109,14 +109,14 @@ public final class RequestKey {
         });
     }
 
-    /** With its length, so that two texts cannot pass for others with another border. */
+    /** Hashes the length too, so that different splits of the same text have different hashes. */
     private static void take(MessageDigest digest, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
         digest.update(bytes);
     }
 
-    /** Takes the whole body. */
+    /** Adds the whole body to the fingerprint. */
     public void take(byte[] body) {
         fingerprint.update(body);
     }
@@ -132,13 +132,15 @@ public final class RequestKey {
 
     /**
      * The hashes of a request.
-     *
-     * @param scoped stored from {@link RulesLevels#SCOPED_IDEMPOTENCY_KEYS} on
-     * @param legacy stored below that level; often the same
+     * @param scoped stored at {@link RulesLevels#SCOPED_IDEMPOTENCY_KEYS} and above
+     * @param legacy stored below that level; often identical
      */
     record Hashes(IdempotencyKey scoped, IdempotencyKey legacy) {}
 
-    /** Call once, after the body. The same text is another key for another or recreated topic. */
+    /**
+     * Call once, after adding the body. The same text is a different key for a different or
+     * recreated topic.
+     */
     Hashes finish(CallerAccess caller, TopicImage topic) {
         String scope = topic.id().toString();
         KeyHash request = IdempotencyKey.hash(fingerprint);
@@ -148,10 +150,10 @@ public final class RequestKey {
     }
 
     /**
-     * The same for a transaction. With several topics the ids are part of the fingerprint: as a new
-     * key, a retry would write twice to the topics that were not recreated.
-     *
-     * @param topicIds of the topics that it writes to
+     * The variant for a transaction. With several topics, their ids are part of the fingerprint
+     * instead of the key: under a new key, a retry would write twice to the topics that were not
+     * recreated.
+     * @param topicIds the ids of the topics that it writes to
      */
     Hashes finish(CallerAccess caller, List<String> topicIds) {
         KeyHash request = IdempotencyKey.hash(fingerprint);

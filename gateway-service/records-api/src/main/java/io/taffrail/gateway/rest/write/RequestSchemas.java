@@ -14,7 +14,7 @@ import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.SchemaType;
 import io.taffrail.schema.format.InvalidSchema;
 import io.taffrail.schema.format.ParsedSchema;
@@ -26,8 +26,8 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the schemas that requests of the REST proxies name for their keys and values, by the rules
- * and with the error codes of Confluent's proxy. For one request.
+ * Resolves the key and value schemas that a REST proxy request specifies, with the rules and error
+ * codes of Confluent's proxy. An instance serves one request.
  */
 public final class RequestSchemas {
 
@@ -41,10 +41,9 @@ public final class RequestSchemas {
     private @Nullable Remembered lastOfValues;
 
     /**
-     * What a request says of a schema; all of it may be missing.
-     *
-     * @param strategy how the subject follows from the topic and the schema
-     * @param text the schema itself, which is registered if need be
+     * How a request specifies a schema. Every part is optional.
+     * @param strategy the subject name strategy
+     * @param text the schema itself, which is registered if necessary
      */
     public record Named(
             @Nullable SchemaType type,
@@ -54,16 +53,15 @@ public final class RequestSchemas {
             @Nullable Integer version,
             @Nullable String text) {
 
-        /** Whether it means the same schema at all times. */
+        /** Whether it always resolves to the same schema. */
         private boolean isFixed() {
             return id != null || version != null || text != null;
         }
     }
 
     /**
-     * A schema that was found.
-     *
-     * @param version within the subject, or null when it has the schema under no version
+     * A resolved schema.
+     * @param version its version in the subject, or null if the subject does not contain it
      */
     public record Chosen(
             SchemaType type,
@@ -75,7 +73,7 @@ public final class RequestSchemas {
     private record Remembered(Named named, Chosen chosen) {}
 
     /**
-     * @param caller who may write to the topic, and maybe to others
+     * @param caller authorized to write to the topic, and possibly to others
      */
     public RequestSchemas(KnownSchemas schemas, String topic, CallerAccess caller) {
         this.caller = caller;
@@ -84,9 +82,8 @@ public final class RequestSchemas {
     }
 
     /**
-     * The schema, or null when none is named and the subject has none.
-     *
-     * @throws ProblemException when what is named is not there
+     * The schema, or null if none is specified and the subject has none.
+     * @throws ProblemException if the specified schema does not exist
      */
     public @Nullable Chosen choose(boolean isKey, Named named) {
         Remembered last = isKey ? lastOfKeys : lastOfValues;
@@ -171,7 +168,7 @@ public final class RequestSchemas {
             throw new ProblemException(
                     Problem.of(
                             new Rejected(
-                                    Rejection.TOPIC_AUTHORIZATION_FAILED,
+                                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                                     "a browser token cannot register schemas: refer to a schema by its id")));
         }
         return switch (schemas.register(subject, type, text)) {
@@ -245,7 +242,7 @@ public final class RequestSchemas {
         return isWithTopic ? topic + "-" + name : name;
     }
 
-    /** As the proxies call it. */
+    /** The name that the REST proxies use for the type. */
     public static String nameOf(SchemaType type) {
         return type == SchemaType.JSON ? "JSONSCHEMA" : type.name();
     }

@@ -30,7 +30,7 @@ public record RequestedEncoding(RecordForm form) {
         return schema == null ? null : new DataEncoder(schemas, schema);
     }
 
-    /** The schema that a parameter names, or null without the parameter. */
+    /** The schema that a parameter specifies, or null if the parameter is absent. */
     static @Nullable KnownSchema schema(HttpCall call, String name, KnownSchemas schemas) {
         String id = call.query(name);
         if (id == null) {

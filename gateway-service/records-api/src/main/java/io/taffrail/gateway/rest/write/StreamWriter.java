@@ -26,7 +26,7 @@ import java.util.function.IntConsumer;
  */
 public final class StreamWriter {
 
-    /** How often a throttled stream checks that its client is still there. */
+    /** How often a throttled stream checks that its client is still connected. */
     private static final long QUOTA_CHECK_MS = 1_000;
 
     private final TopicDirectory topics;
@@ -42,8 +42,8 @@ public final class StreamWriter {
     public interface Parser {
 
         /**
-         * @param growth reserves the memory of a long record
-         * @throws ProblemException to end the stream, after the reports of the earlier records
+         * @param growth reserves memory for a long record
+         * @throws ProblemException to end the stream, after the earlier records are reported
          */
         void read(InputStream body, JsonStream.Growth growth, StreamWriter out)
                 throws IOException, InterruptedException;
@@ -94,7 +94,7 @@ public final class StreamWriter {
         recordsIn.accept(from);
     }
 
-    /** Reports a record that cannot be parsed, in its turn. The stream continues. */
+    /** Reports a record that cannot be parsed, in input order. The stream continues. */
     public void reject(Problem problem) throws InterruptedException {
         if (reports.awaitRoom(1) > 0) {
             reports.refused(reports.expect(List.of(ReportWindow.UNREADABLE)), problem);

@@ -19,8 +19,8 @@ import io.taffrail.kernel.runtime.Clock;
 import java.io.IOException;
 
 /**
- * {@code POST /transactions}: records of several topics and offsets of groups, written as a whole
- * or not at all. Responds when they are committed.
+ * {@code POST /transactions}: atomically writes records to several topics and commits group
+ * offsets. Responds when the transaction is committed.
  */
 public final class TransactionsServlet extends RouteServlet {
     private static final long serialVersionUID = 1L;

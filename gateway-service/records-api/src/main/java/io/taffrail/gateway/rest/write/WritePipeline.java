@@ -40,13 +40,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WritePipeline {
 
-    /** A keyed write is encoded for its key's owner, decoded there, and copied into batches. */
+    /**
+     * A write with an idempotency key is encoded for the key's owner, decoded there, and copied
+     * into batches.
+     */
     static final int HEAP_PER_STORED_BYTE = 4;
 
     /** An excess of this size is not worth a second reservation. */
     private static final int SMALL_BYTES = 64 * 1024;
 
-    /** What a record may add to its share of the body, if the heap is small. */
+    /** The allowance per record beyond the body size limit, which matters if the heap is small. */
     private static final int RECORD_EXTRA_BYTES = 256;
 
     private final TopicDirectory topics;
@@ -92,7 +95,7 @@ public final class WritePipeline {
         return bodies;
     }
 
-    /** How the topic's records are encoded now. */
+    /** The current encoding of the topic's records. */
     Answer<RecordForm> form(TopicImage topic) {
         return producer.form(topic);
     }
@@ -112,8 +115,7 @@ public final class WritePipeline {
 
     /**
      * Writes the only record of a request.
-     *
-     * @param key that has taken the body, or null
+     * @param key the idempotency key, with the body in its fingerprint, or null
      * @param isAwaited false to report only an immediate rejection
      * @return null if the result was not awaited
      * @throws ProblemException if the record is invalid or rejected
@@ -140,15 +142,14 @@ public final class WritePipeline {
     }
 
     /**
-     * Writes the records of a body; with a key, all or none. A body with an invalid record is
-     * rejected before any record is written. A long body is therefore parsed twice, which costs
-     * less than holding all of its records.
-     *
-     * @param key that has taken the body, or null
+     * Writes the records of a body, atomically if there is an idempotency key. A body with an
+     * invalid record is rejected before any record is written. A long body is therefore parsed
+     * twice, which costs less than holding all of its records.
+     * @param key the idempotency key, with the body in its fingerprint, or null
      * @param topic called only when it is needed
-     * @param body gives its records from the first one on, at each call
+     * @param body each call returns the records from the start
      * @param isAwaited false to return without outcomes, unless a record is already rejected or the
-     *     body is long
+     * body is long
      * @throws ProblemException if nothing was written
      */
     public Outcomes write(
@@ -214,9 +215,8 @@ public final class WritePipeline {
     }
 
     /**
-     * Writes records of several topics and offsets of groups, all or none.
-     *
-     * @param key that has taken the body, or null
+     * Atomically writes records to several topics and commits group offsets.
+     * @param key the idempotency key, with the body in its fingerprint, or null
      */
     Places transact(HttpCall call, @Nullable RequestKey key, AtomicWrite requested) {
         CallerAccess caller = call.caller();
@@ -238,7 +238,7 @@ public final class WritePipeline {
         return new ExpandedRecords(memory);
     }
 
-    /** A keyed write of records that are already encoded in that form. */
+    /** An idempotent write of records that are already encoded in that form. */
     public Places writeOnce(
             HttpCall call,
             RequestKey key,
@@ -256,7 +256,8 @@ public final class WritePipeline {
 
     /**
      * @param found the topic before the upload, during which it may have been recreated
-     * @param records may throw a {@link ProblemException}, which a retry does not get
+     * @param records may throw a {@link ProblemException}, which is ignored if the request is a
+     * retry
      */
     private Places writeOnce(
             HttpCall call, RequestKey key, TopicImage found, Supplier<List<NewRecord>> records) {
@@ -321,7 +322,7 @@ public final class WritePipeline {
         return bytes;
     }
 
-    /** Reads the first portion, and sends it when it is the only one. */
+    /** Reads the first portion, and sends it if it is the only one. */
     private boolean sendIfShort(
             CallerAccess sender,
             RecordSource records,
@@ -374,8 +375,8 @@ public final class WritePipeline {
     }
 
     /**
-     * @return why nothing was written, when the reason is temporary: each further portion would
-     *     wait as long as this one
+     * @return the error, if all records were rejected and it is retriable: each additional portion
+     * would wait just as long
      */
     private @Nullable Rejected sendPortion(
             CallerAccess sender,

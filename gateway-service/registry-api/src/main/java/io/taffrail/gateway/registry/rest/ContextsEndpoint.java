@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.StringNode;
 
-/** {@code /contexts}: the name spaces of subjects and ids. */
+/** {@code /contexts}: the namespaces of subjects and ids. */
 final class ContextsEndpoint {
 
     private final Registry registry;

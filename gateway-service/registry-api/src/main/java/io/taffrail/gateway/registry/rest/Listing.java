@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which subjects and schemas a list has: by prefix, with or without deleted ones, in pages. */
+/** Selects the subjects and schemas of a list response, by prefix, deletion state and page. */
 final class Listing {
 
     private static final String ANY_CONTEXT = ":*:";

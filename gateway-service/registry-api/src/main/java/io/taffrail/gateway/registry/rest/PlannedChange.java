@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Applies a destructive change, or returns its plan. The plan id is checked where it is decided.
+ * Applies a destructive change, or returns its plan. The plan id is checked when the change is
+ * decided.
  */
 final class PlannedChange {
 
     private PlannedChange() {}
 
     /**
-     * @param plan from the image before the change, and the change's result
+     * @param plan builds the plan from the image before the change and the change's result
      */
     static <T> T apply(
             Registry registry,

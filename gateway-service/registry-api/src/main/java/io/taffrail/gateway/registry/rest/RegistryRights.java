@@ -9,27 +9,27 @@ import io.taffrail.gateway.schema.TopicSubjects;
 import io.taffrail.kernel.access.Operation;
 import io.taffrail.kernel.access.ResourceKind;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.schema.RegisteredSchema;
 import io.taffrail.schema.Subject;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user may do with a subject follows from the rights to its topic: who may write records may
- * register their schemas. Kafka has no right of its own for schemas.
+ * Derives the permissions on a subject from those on its topic: a user who may write records may
+ * register their schemas. Kafka has no separate permission for schemas.
  */
 final class RegistryRights {
 
     private RegistryRights() {}
 
-    /** Schemas are read by their ids by all who are signed in, as their records are. */
+    /** Any authenticated user may read schemas by id, which is needed to read records. */
     static void requireUser(CallerAccess caller) {
         Rejected objection = caller.end();
         if (objection == null && caller.scope() != null) {
             objection =
                     new Rejected(
-                            Rejection.CLUSTER_AUTHORIZATION_FAILED,
+                            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                             "a browser token is valid only for the records of its topic");
         }
         reject(objection);

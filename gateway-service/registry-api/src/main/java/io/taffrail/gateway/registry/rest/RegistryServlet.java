@@ -18,11 +18,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Connects the schema registry's routes to its endpoints, and writes its format of errors. */
+/**
+ * Maps the schema registry's routes to its endpoints, and writes errors in the registry's format.
+ */
 public final class RegistryServlet extends RouteServlet {
     private static final long serialVersionUID = 1L;
 
-    /** The paths of the API; each has others below it. */
+    /** The path prefixes of the API. */
     public static final List<String> PATHS =
             List.of(
                     "/subjects",
@@ -45,7 +47,7 @@ public final class RegistryServlet extends RouteServlet {
     }
 
     /**
-     * @param version of this build
+     * @param version the version of this build
      */
     public RegistryServlet(Registry registry, Parsing parsing, BodyReader bodies, String version) {
         this.registry = registry;
@@ -161,7 +163,7 @@ public final class RegistryServlet extends RouteServlet {
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The registry's own type, unless the client wants plain JSON. */
+    /** The registry's own media type, unless the client requests plain JSON. */
     private static String mediaType(HttpServletRequest request) {
         String accept = request.getHeader("Accept");
         boolean isPlain =

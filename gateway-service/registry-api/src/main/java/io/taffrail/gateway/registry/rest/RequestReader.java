@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** Reads the bodies of requests. */
+/** Parses request bodies. */
 final class RequestReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestReader.class);
@@ -66,7 +66,7 @@ final class RequestReader {
         boolean isSchemaItself =
                 !body.has("schema") && (body.path("type").isString() || body.has("$schema"));
         if (isSchemaItself) {
-            // The file as it is saved, without an envelope.
+            // The body is the schema file itself, without an envelope.
             SchemaType type = body.has("$schema") ? SchemaType.JSON : SchemaType.AVRO;
             return SchemaRequest.of(type, body.toString());
         }
@@ -88,7 +88,7 @@ final class RequestReader {
                 number(body, "version"));
     }
 
-    /** What is not known has no effect, which its sender can learn from the log. */
+    /** An unknown field has no effect, so it is logged for the sender. */
     private void note(String member) {
         boolean isNew =
                 !OF_SCHEMA.contains(member) && unknown.size() < UNKNOWN_MAX && unknown.add(member);
@@ -97,7 +97,7 @@ final class RequestReader {
         }
     }
 
-    /** A text, or the schema as a part of the request. */
+    /** The schema may be a string, or inline JSON. */
     private static @Nullable String schemaText(JsonNode schema) {
         if (schema.isMissingNode() || schema.isNull()) {
             return null;
@@ -123,7 +123,7 @@ final class RequestReader {
         return references;
     }
 
-    /** Settings; the level is called {@code compatibility} where it is set. */
+    /** Parses settings. In a write request, the level is named {@code compatibility}. */
     SubjectConfig config(HttpCall call) throws IOException, InterruptedException {
         JsonNode body = object(call);
         Map<String, String> further = new TreeMap<>();
@@ -161,7 +161,7 @@ final class RequestReader {
                 further);
     }
 
-    /** The text of one member of the body; empty without it. */
+    /** The text of one field of the body; empty if it is absent. */
     String member(HttpCall call, String name) throws IOException, InterruptedException {
         String text = text(object(call), name);
         return text == null ? "" : text;

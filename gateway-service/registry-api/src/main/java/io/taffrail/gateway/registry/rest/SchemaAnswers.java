@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.POJONode;
 import tools.jackson.databind.util.RawValue;
 
-/** Schemas as the API shows them. A schema without a type is Avro, as in all registries. */
+/** Renders schemas for API responses. As in all registries, a schema without a type is Avro. */
 final class SchemaAnswers {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -31,14 +31,14 @@ final class SchemaAnswers {
         this.image = image;
     }
 
-    /** A format that the schema's language does not have leaves the text as it is. */
+    /** A format that the schema type does not support leaves the text unchanged. */
     private String text(RegisteredSchema schema) {
         String format = request.call().query("format", "").toLowerCase(Locale.ROOT);
         String text = format.isBlank() ? null : parsing.parse(image, schema).formatted(format);
         return text == null ? schema.text() : text;
     }
 
-    /** The schema alone: JSON, or the unquoted text of a .proto file. */
+    /** Only the schema: JSON, or the unquoted text of a .proto file. */
     JsonNode alone(RegisteredSchema schema) {
         return schema.type() == SchemaType.PROTOBUF
                 ? new POJONode(new RawValue(text(schema)))
@@ -61,7 +61,7 @@ final class SchemaAnswers {
         return schema.isDeleted() ? answer.put("deleted", true) : answer;
     }
 
-    /** What is requested by an id. */
+    /** The response to a lookup by id. */
     ObjectNode ofId(RegisteredSchema schema) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         addContent(answer, schema);

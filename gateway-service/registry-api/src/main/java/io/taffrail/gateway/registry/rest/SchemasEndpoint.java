@@ -15,7 +15,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code /schemas}: by the ids that records carry. What is known already is answered at once. */
+/**
+ * {@code /schemas}: lookups by the ids in records. A known schema is returned without catching up
+ * with the log.
+ */
 final class SchemasEndpoint {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

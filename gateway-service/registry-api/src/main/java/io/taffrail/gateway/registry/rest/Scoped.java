@@ -13,15 +13,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request and the context in which its names are meant.
- *
- * @param path without the part that names the context
+ * A request and the context in which its names are resolved.
+ * @param path the path without the context prefix
  */
 record Scoped(Registry registry, HttpCall call, String context, List<String> path) {
 
     private static final String LATEST = "latest";
 
-    /** A part of the path; empty behind its end. */
+    /** A path segment; empty beyond the end of the path. */
     String segment(int index) {
         return index < path.size() ? path.get(index) : "";
     }
@@ -30,12 +29,12 @@ record Scoped(Registry registry, HttpCall call, String context, List<String> pat
         return path.size();
     }
 
-    /** The subject that the path names, by its full name. */
+    /** The fully qualified subject in the path. */
     Subject subject(int index) {
         return Subject.within(context, segment(index));
     }
 
-    /** The same, or the one that its settings name in its place. */
+    /** The subject in the path, with its alias resolved. */
     Subject subject(int index, RegistryImage image) {
         return Subject.parse(image.resolve(subject(index).text()));
     }
@@ -53,7 +52,7 @@ record Scoped(Registry registry, HttpCall call, String context, List<String> pat
                 .toList();
     }
 
-    /** A subject of the query, or the context alone; null without either. */
+    /** The subject in the query, or else only the context; null if neither is specified. */
     @Nullable Subject querySubject(RegistryImage image) {
         String named = call.query("subject");
         if (named != null) {
@@ -76,7 +75,7 @@ record Scoped(Registry registry, HttpCall call, String context, List<String> pat
                 return version;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw Refusal.invalidVersion(text);
     }

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code /config} and {@code /mode}, of the registry, a context or a subject. */
+/** {@code /config} and {@code /mode}, for the registry, a context or a subject. */
 final class SettingsEndpoint {
 
     private final Registry registry;
@@ -97,7 +97,7 @@ final class SettingsEndpoint {
         return ConfigJson.write(JsonNodeFactory.instance.objectNode(), config);
     }
 
-    /** What was sent, where the level has another name than where it is read. */
+    /** Echoes the request, in which the level has a different name than in a read response. */
     private static JsonNode echo(SubjectConfig config) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         Compatibility level = config.compatibility();

@@ -9,14 +9,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A subject with its latest schema but without the text, for lists that people read. Confluent's
- * API has only names in its lists, and would need three requests for each.
+ * A subject and its latest schema without the text, for display in lists. Confluent's API lists
+ * only names, and would need three requests per subject.
  */
 final class SubjectSummary {
 
     private SubjectSummary() {}
 
-    /** Of a deleted subject it is the last schema that it had. */
+    /** For a deleted subject, shows its last schema. */
     static ObjectNode of(RegistryImage image, String subject) {
         RegisteredSchema latest = image.latest(subject);
         RegisteredSchema shown =

@@ -52,7 +52,7 @@ final class SubjectsEndpoint {
         return subjects;
     }
 
-    /** Whether a schema is registered, and as which version. */
+    /** Looks up the version under which a schema is registered. */
     JsonNode lookUp(Scoped request) throws IOException, InterruptedException {
         RegistryImage image = registry.current();
         Subject subject = request.subject(1, image);

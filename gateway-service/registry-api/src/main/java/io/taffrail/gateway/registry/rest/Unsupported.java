@@ -14,7 +14,7 @@ final class Unsupported {
     private static final List<String> PARAMETERS =
             List.of("findTags", "resourceType", "associationType", "lifecycle");
 
-    /** The values of a parameter that are applied. */
+    /** The supported values of each parameter. */
     private static final Map<String, List<String>> VALUES =
             Map.of(
                     "format", List.of("default", "resolved", "serialized", "ignore_extensions"),

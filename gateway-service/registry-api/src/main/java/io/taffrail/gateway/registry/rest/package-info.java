@@ -1,6 +1,6 @@
 /**
- * The API that serializers speak: that of Confluent's registry, with its numbers and words. One
- * virtual thread serves a request.
+ * The REST API that serializers use: that of Confluent's registry, including its error codes and
+ * messages. Each request runs on a virtual thread.
  */
 @NullMarked
 package io.taffrail.gateway.registry.rest;

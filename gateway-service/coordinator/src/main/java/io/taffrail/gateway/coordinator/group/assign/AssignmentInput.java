@@ -6,14 +6,13 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What an assignor works on.
- *
- * @param members each once; their order decides ties
- * @param partitionCounts of every topic with a subscriber
+ * The input of an assignor.
+ * @param members without duplicates; their order breaks ties
+ * @param partitionCounts the partition count of every topic with a subscriber
  */
 public record AssignmentInput(List<Subscriber> members, Map<UUID, Integer> partitionCounts) {
 
-    /** Whether all want the same topics. */
+    /** Whether all members subscribe to the same topics. */
     boolean isHomogeneous() {
         if (members.isEmpty()) {
             return true;

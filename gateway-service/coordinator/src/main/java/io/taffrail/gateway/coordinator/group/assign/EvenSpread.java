@@ -10,8 +10,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Spreads evenly over members that all want the same. Each has a quota; what it had stays up to the
- * quota, and the rest fills up those below. One pass over members and partitions.
+ * Assigns partitions evenly to members with identical subscriptions. Each member keeps its previous
+ * partitions up to a quota, and the remaining partitions go to the members below it. It makes one
+ * pass over members and partitions.
  */
 final class EvenSpread {
 
@@ -53,7 +54,8 @@ final class EvenSpread {
     private record Held(UUID topicId, int partition) {}
 
     /**
-     * What the member had and may keep: it exists, is subscribed to, and no other member took it.
+     * The previous partitions that the member may keep: those that exist, are subscribed to, and
+     * were not taken by another member.
      */
     private static List<Held> usable(
             Subscriber member,

@@ -15,10 +15,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads over members that want different topics, as fairly as the subscriptions allow: at the end
- * no chain of moves exists that would take a partition from a member to one with two fewer. That is
- * the optimum (a semi-matching without a cost-reducing path). Moves are made only for that, so what
- * members had stays as far as fairness permits.
+ * Assigns partitions to members with different subscriptions, as evenly as those allow: in the
+ * result, no chain of moves could take a partition from one member to another with at least two
+ * fewer. That is optimal (a semi-matching without a cost-reducing path). Partitions move only to
+ * reach this state, so previous assignments are kept as far as balance permits.
  */
 final class FairSpread {
 
@@ -26,9 +26,9 @@ final class FairSpread {
 
     private final AssignmentInput input;
     private final List<PartitionLists> held = new ArrayList<>();
-    // By topic, the members that want it, as positions in the roster.
+    // The subscribers of each topic, as indexes into the member list.
     private final Map<UUID, List<Integer>> wanted = new TreeMap<>();
-    // Members whose load is final, because no member that they could give to has less.
+    // Members whose load is final, because no member that they could pass a partition to has fewer.
     private final BitSet settled = new BitSet();
 
     FairSpread(AssignmentInput input) {
@@ -73,7 +73,7 @@ final class FairSpread {
         return taken;
     }
 
-    /** Topics that few want go first, since their readers have the least choice. */
+    /** Topics with few subscribers go first, since they leave the least choice. */
     private void giveOut(Map<UUID, Set<Integer>> taken) {
         List<UUID> topics = new ArrayList<>(wanted.keySet());
         topics.sort((a, b) -> Integer.compare(readers(a).size(), readers(b).size()));
@@ -113,9 +113,9 @@ final class FairSpread {
     }
 
     /**
-     * Looks, breadth first, for the shortest chain of moves to a member with at least two fewer. If
-     * there is none, no member that can be reached will ever have fewer: all of them are settled,
-     * and no later search needs to go through them.
+     * Searches breadth-first for the shortest chain of moves to a member with at least two fewer
+     * partitions. If there is none, no reachable member will ever have fewer: all of them are
+     * settled, and later searches skip them.
      */
     private void relieve(int giver) {
         int load = held.get(giver).size();

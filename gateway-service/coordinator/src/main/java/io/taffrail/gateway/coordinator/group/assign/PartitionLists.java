@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Partitions of one member while an assignment is being made. */
+/** The partitions of one member while an assignment is being computed. */
 final class PartitionLists {
 
     private final Map<UUID, List<Integer>> topics = new HashMap<>();
@@ -17,7 +17,7 @@ final class PartitionLists {
         size++;
     }
 
-    /** Takes one partition of that topic away, of which there must be one. */
+    /** Removes one partition of that topic, which must have at least one. */
     int removeLast(UUID topicId) {
         List<Integer> partitions = topics.get(topicId);
         if (partitions == null) {

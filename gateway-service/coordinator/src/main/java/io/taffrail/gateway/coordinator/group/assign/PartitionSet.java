@@ -12,8 +12,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions by the id of their topic; immutable. Sorted numbers instead of bits, because what a
- * client says that it owns comes in here too, and one large number must not cost much.
+ * An immutable set of partitions, by topic id. It uses sorted arrays instead of bit sets, because
+ * it also holds the partitions that a client reports as owned, and one large number must not cost
+ * much memory.
  */
 public final class PartitionSet {
 
@@ -21,20 +22,20 @@ public final class PartitionSet {
 
     private static final int[] NONE = {};
 
-    // Ascending and distinct numbers; no topic without any.
+    // The numbers are ascending and distinct, and every topic has at least one.
     private final TreeMap<UUID, int[]> topics;
 
     private PartitionSet(TreeMap<UUID, int[]> topics) {
         this.topics = topics;
     }
 
-    /** Takes one partition after the other. */
+    /** Receives each partition in turn. */
     @FunctionalInterface
     public interface Visitor {
         void visit(UUID topicId, int partition);
     }
 
-    /** Chooses partitions. */
+    /** A predicate on partitions. */
     @FunctionalInterface
     public interface Choice {
         boolean takes(UUID topicId, int partition);
@@ -61,7 +62,7 @@ public final class PartitionSet {
         return topics.isEmpty();
     }
 
-    /** How many partitions there are. */
+    /** The number of partitions. */
     public int size() {
         int size = 0;
         for (int[] partitions : topics.values()) {
@@ -74,7 +75,7 @@ public final class PartitionSet {
         return Collections.unmodifiableSet(topics.keySet());
     }
 
-    /** Ascending; empty for a topic that is not in here. */
+    /** In ascending order; empty for a topic that is not in the set. */
     public List<Integer> partitions(UUID topicId) {
         return Arrays.stream(numbers(topicId)).boxed().toList();
     }
@@ -123,7 +124,7 @@ public final class PartitionSet {
         return of(chosen);
     }
 
-    /** By topic, then ascending. */
+    /** Ordered by topic, then by partition. */
     public void forEach(Visitor visitor) {
         topics.forEach((topicId, numbers) -> {
             for (int partition : numbers) {

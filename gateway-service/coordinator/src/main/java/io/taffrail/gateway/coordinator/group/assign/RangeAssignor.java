@@ -9,9 +9,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * {@code range}: of each topic, its readers get consecutive partitions in the order of their names.
- * Topics with equally many partitions and the same readers are cut alike, so that a member can join
- * them. Static members stand first and by instance id, which lets a restart change nothing.
+ * {@code range}: the subscribers of each topic get consecutive partitions, in the order of their
+ * ids. Topics with the same partition count and subscribers are divided identically, so that a
+ * member can join their records. Static members come first, ordered by instance id, so that a
+ * restart changes nothing.
  */
 final class RangeAssignor implements Assignor {
 

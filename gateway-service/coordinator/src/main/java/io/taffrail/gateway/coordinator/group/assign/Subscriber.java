@@ -5,12 +5,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member, as far as an assignor sees it.
- *
- * @param instanceId of a static member (KIP-345), or null
- * @param topics existing topics that it wants to read; members that want the same should share the
- *     set, which makes comparing cheap
- * @param assigned its target before
+ * A member as an assignor sees it.
+ * @param instanceId its static instance id (KIP-345), or null
+ * @param topics the existing topics that it subscribes to; members with the same subscription
+ * should share the set, which makes comparison cheap
+ * @param assigned its previous target assignment
  */
 public record Subscriber(
         String memberId, @Nullable String instanceId, Set<UUID> topics, PartitionSet assigned) {}

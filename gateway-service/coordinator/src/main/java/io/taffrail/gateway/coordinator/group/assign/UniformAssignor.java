@@ -3,8 +3,8 @@ package io.taffrail.gateway.coordinator.group.assign;
 import java.util.Map;
 
 /**
- * {@code uniform}: members get equally many partitions where their subscriptions allow it, and keep
- * what they had where that does not stand against it.
+ * {@code uniform}: members get equal numbers of partitions where their subscriptions allow it, and
+ * keep their previous partitions where balance allows it.
  */
 final class UniformAssignor implements Assignor {
 

@@ -1,6 +1,6 @@
 /**
- * Which member reads which partition: pure functions from subscriptions and the assignment before
- * to the next one (KIP-848). They know no group, log or clock.
+ * Partition assignors (KIP-848): pure functions from the subscriptions and the previous assignment
+ * to the next one. They do not depend on a group, log or clock.
  */
 @NullMarked
 package io.taffrail.gateway.coordinator.group.assign;

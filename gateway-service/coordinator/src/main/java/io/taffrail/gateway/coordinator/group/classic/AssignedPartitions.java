@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The partitions that consumers read, out of the assignments that their leader wrote. Every version
- * of ConsumerProtocolAssignment begins with that of version 0, which is all that is read here:
+ * Reads the partitions of consumers from the assignments that their leader wrote. Every version
+ * of ConsumerProtocolAssignment starts with the fields of version 0, and only those are read:
  *
  * <pre>
  * version: int16, topics: int32 count, then each
@@ -21,7 +21,7 @@ final class AssignedPartitions {
 
     private AssignedPartitions() {}
 
-    /** Empty where that is unknown, as {@link SubscribedTopics} says. */
+    /** Empty if the assignment is unknown; see {@link SubscribedTopics}. */
     static Set<TopicPartition> of(String protocolType, Collection<ClassicMember> members) {
         Set<TopicPartition> partitions = new HashSet<>();
         if (protocolType.equals(SubscribedTopics.CONSUMER)) {
@@ -35,7 +35,7 @@ final class AssignedPartitions {
         return partitions;
     }
 
-    /** What is no assignment of a consumer ends where it stops looking like one. */
+    /** Stops at the first bytes that are not valid in a consumer assignment. */
     static void read(ByteBuffer assignment, Set<TopicPartition> partitions) {
         try {
             assignment.getShort();

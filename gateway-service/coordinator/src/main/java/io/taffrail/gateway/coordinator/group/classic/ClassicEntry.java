@@ -2,5 +2,5 @@ package io.taffrail.gateway.coordinator.group.classic;
 
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 
-/** What the classic protocol writes to the log. */
+/** A log entry of the classic protocol. */
 public sealed interface ClassicEntry extends GroupEntry permits ClassicGroupWritten {}

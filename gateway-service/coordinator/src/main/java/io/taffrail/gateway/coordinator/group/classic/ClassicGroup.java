@@ -22,20 +22,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of one group, and how far they are with their next generation. Here is what they are;
- * what they may do next is for the rules of each request. What a {@link Snapshot} holds survives a
- * takeover; waiting requests and ids that were only promised do not.
+ * The members of one classic group, and the progress of its rebalance. This class holds the state,
+ * and the rules for each request decide the transitions. The contents of a {@link Snapshot} survive
+ * a failover; waiting requests and pending member ids do not.
  */
 public final class ClassicGroup implements Membership {
 
     private final String id;
 
-    /** In the order in which they came, which is the order in which they inherit the lead. */
+    /** In join order, which is also the order in which they succeed the leader. */
     private final Map<String, ClassicMember> members = new LinkedHashMap<>();
 
     private final Map<String, String> memberIdsByInstance = new LinkedHashMap<>();
 
-    /** Ids that were given to clients that have not returned with them yet (KIP-394). */
+    /** Member ids that were given to clients that have not rejoined with them yet (KIP-394). */
     private final Set<String> promisedIds = new HashSet<>();
 
     /** Members of this generation that have not sent SyncGroup. */
@@ -50,10 +50,10 @@ public final class ClassicGroup implements Membership {
     private @Nullable String protocolName;
     private @Nullable String leader;
 
-    /** Whether the log knows of the group. */
+    /** Whether the group has been written to the log. */
     private boolean isWritten;
 
-    /** What is left of the time that a first rebalance may be drawn out, or null in any other. */
+    /** The remaining delay of an initial rebalance, or null for any other rebalance. */
     private @Nullable FirstRebalance firstRebalance;
 
     ClassicGroup(String id, long nowMs) {
@@ -85,7 +85,7 @@ public final class ClassicGroup implements Membership {
         return members.size();
     }
 
-    /** Each generation is one; one without members counts too. */
+    /** Each generation counts as one rebalance, including one without members. */
     @Override
     public long rebalances() {
         return generation;
@@ -101,7 +101,7 @@ public final class ClassicGroup implements Membership {
         return AssignedPartitions.of(protocolType, members.values());
     }
 
-    /** Since when the group is in its state, by the time of day; negative when unknown. */
+    /** The wall-clock time at which the group entered its state; negative if unknown. */
     long stateSinceMs() {
         return stateSinceMs;
     }
@@ -148,7 +148,7 @@ public final class ClassicGroup implements Membership {
         return memberId == null ? null : members.get(memberId);
     }
 
-    /** The longest that any member may take, since they are waited for together. */
+    /** The maximum over all members, since they are awaited together. */
     int rebalanceTimeoutMs() {
         return members.values().stream()
                 .mapToInt(ClassicMember::rebalanceTimeoutMs)
@@ -165,7 +165,7 @@ public final class ClassicGroup implements Membership {
                 && members.values().stream().allMatch(ClassicMember::isAwaitingJoin);
     }
 
-    /** Whether one with such protocols can be among these members. */
+    /** Whether the joining member's protocols are compatible with those of the current members. */
     boolean canAgreeWith(ClassicRequest.Join join) {
         if (state == ClassicState.EMPTY) {
             return !join.protocolType().isEmpty() && !join.protocols().isEmpty();
@@ -204,7 +204,7 @@ public final class ClassicGroup implements Membership {
         }
     }
 
-    /** The member that has been in for the longest leads. */
+    /** If the leader is removed, the longest-standing member replaces it. */
     void remove(String memberId) {
         ClassicMember removed = members.remove(memberId);
         unsynced.remove(memberId);
@@ -216,7 +216,7 @@ public final class ClassicGroup implements Membership {
         }
     }
 
-    /** Puts a static member under another id, with its lead if it has it. */
+    /** Gives a member a new id. A leader remains the leader. */
     ClassicMember rename(ClassicMember member, String otherId) {
         boolean leads = isLeader(member.id());
         ClassicMember renamed = member.under(otherId);
@@ -236,7 +236,7 @@ public final class ClassicGroup implements Membership {
         }
     }
 
-    // How far they are.
+    // Rebalance state.
 
     void beginPreparing(@Nullable FirstRebalance first, long nowMs) {
         firstRebalance = first;
@@ -256,7 +256,7 @@ public final class ClassicGroup implements Membership {
         leader = memberId;
     }
 
-    /** All present members are the next generation; there is at least one. */
+    /** Starts the next generation with the current members, of which there is at least one. */
     void beginGeneration(long nowMs) {
         generation++;
         protocolName = ProtocolVote.elect(members.values());
@@ -278,14 +278,14 @@ public final class ClassicGroup implements Membership {
         stateSinceMs = nowMs;
     }
 
-    /** Whether every member has, or can have, what the last generation assigned to it. */
+    /** Whether every member has, or can fetch, its assignment from the last generation. */
     public boolean isAtRest() {
         return state == ClassicState.STABLE && leader != null;
     }
 
     /**
-     * Ends what is under way in memory, for a group whose members go on by another protocol: who
-     * waits is asked to join again, and a client that was promised an id may still return with it.
+     * Clears the in-memory state of a group whose members continue under another protocol. Waiting
+     * members are instructed to rejoin, and a client with a pending member id may still use it.
      */
     public void dissolve(Turn<GroupEntry> turn) {
         turn.cancel(new ClassicTimer.JoinPhaseEnds(id));
@@ -297,9 +297,9 @@ public final class ClassicGroup implements Membership {
         }
     }
 
-    // What is written.
+    // Log entries.
 
-    /** This generation with these assignments. */
+    /** The entry for this generation with these assignments. */
     ClassicGroupWritten written(Function<ClassicMember, OpaqueBytes> assignments, long nowMs) {
         List<WrittenMember> all =
                 members.values().stream()
@@ -309,15 +309,15 @@ public final class ClassicGroup implements Membership {
                 id, new Snapshot(protocolType, generation, protocolName, leader, nowMs, all));
     }
 
-    /** The next generation, without members. */
+    /** The entry for the next generation, without members. */
     ClassicGroupWritten writtenEmpty(long nowMs) {
         return new ClassicGroupWritten(
                 id, new Snapshot(protocolType, generation + 1, null, null, nowMs, List.of()));
     }
 
     /**
-     * Becomes what was written. Members that were written as they are stay, with what they wait
-     * for; those of an earlier entry give way to those of this one.
+     * Applies a snapshot from the log. Unchanged members are kept, with their pending requests; all
+     * others are replaced by those of the snapshot.
      */
     void become(Snapshot written) {
         Map<String, ClassicMember> before = new LinkedHashMap<>(members);
@@ -342,7 +342,9 @@ public final class ClassicGroup implements Membership {
         enter(members.isEmpty() ? ClassicState.EMPTY : ClassicState.STABLE, written.stateSinceMs());
     }
 
-    /** No member came in the end, and nothing would be left of the group after a takeover. */
+    /**
+     * Whether no member completed a join, so that nothing of the group would survive a failover.
+     */
     boolean isNothing() {
         return members.isEmpty()
                 && promisedIds.isEmpty()
@@ -350,7 +352,7 @@ public final class ClassicGroup implements Membership {
                 && !isWritten;
     }
 
-    // What others ask of any membership.
+    // Operations common to all memberships.
 
     @Override
     public @Nullable Rejected judgeCommit(
@@ -358,7 +360,7 @@ public final class ClassicGroup implements Membership {
         return MemberValidation.ofCommit(this, memberId, instanceId, ofGeneration, isTxn);
     }
 
-    /** Every client may read what a classic group committed. */
+    /** Any client may fetch the offsets of a classic group. */
     @Override
     public @Nullable Rejected judgeFetch(@Nullable String memberId, int memberEpoch) {
         return null;
@@ -372,7 +374,7 @@ public final class ClassicGroup implements Membership {
         }
     }
 
-    /** Consumers with an unknown subscription count as readers of everything. */
+    /** Consumers with an unknown subscription count as subscribed to every topic. */
     @Override
     public boolean isSubscribedTo(String topic) {
         Optional<Set<String>> topics =
@@ -382,8 +384,8 @@ public final class ClassicGroup implements Membership {
     }
 
     /**
-     * While a client that was promised an id is waited for, the log still has the members of
-     * before: it is told first that they are gone, as it would be at the end of the wait.
+     * While a client with a pending member id is awaited, the log still has the previous members.
+     * An empty generation is written first, as it would be at the end of the wait.
      */
     @Override
     public void erase(Turn<GroupEntry> turn) {

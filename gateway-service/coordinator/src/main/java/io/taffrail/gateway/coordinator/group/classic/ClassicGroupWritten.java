@@ -4,10 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole group, as of one generation: written when the generation has its assignments, when no
- * member is left, and when a static member came back under a new id.
- *
- * @param value null when the group is forgotten
+ * A snapshot of a group in one generation. It is written when the generation has its assignments,
+ * when the group becomes empty, and when a static member rejoins with a new id.
+ * @param value null if the group is deleted
  */
 public record ClassicGroupWritten(String groupId, @Nullable Snapshot value)
         implements ClassicEntry {
@@ -16,8 +15,8 @@ public record ClassicGroupWritten(String groupId, @Nullable Snapshot value)
      * @param protocolType empty in a group that never had members
      * @param protocolName null in a group without members
      * @param leader a member id; null in a group without members
-     * @param stateSinceMs since when the group is in this state; -1 in entries of an old Kafka
-     * @param members none: the group is empty
+     * @param stateSinceMs when the group entered this state; -1 in entries from old Kafka versions
+     * @param members empty for an empty group
      */
     public record Snapshot(
             String protocolType,
@@ -28,7 +27,7 @@ public record ClassicGroupWritten(String groupId, @Nullable Snapshot value)
             List<WrittenMember> members) {}
 
     /**
-     * @param metadata for the protocol that was chosen; the member's other protocols are forgotten
+     * @param metadata for the selected protocol; the member's other protocols are not stored
      */
     public record WrittenMember(
             String memberId,

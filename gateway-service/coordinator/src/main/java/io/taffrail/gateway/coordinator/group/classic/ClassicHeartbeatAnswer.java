@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
-/** What a member is told whose heartbeat found nothing new. */
+/** The response to a heartbeat that requires no action. */
 public enum ClassicHeartbeatAnswer {
     AND_WELL
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of one group. Its identity stands still; what it offers, and what it waits for, is
- * changed by {@link ClassicGroup} alone, which counts both.
+ * A member of a classic group. Its identity is immutable. Its protocols and pending requests are
+ * changed only by {@link ClassicGroup}, which counts both.
  */
 public final class ClassicMember {
 
@@ -21,7 +21,7 @@ public final class ClassicMember {
     private List<OfferedProtocol> protocols;
     private OpaqueBytes assignment = OpaqueBytes.EMPTY;
 
-    /** Has never been told of a generation, so it cannot send heartbeats. */
+    /** It has not received a generation yet, so it cannot send heartbeats. */
     private boolean isNew;
 
     private @Nullable Reply<JoinAnswer> awaitedJoin;
@@ -71,7 +71,7 @@ public final class ClassicMember {
                         : List.of(new OfferedProtocol(protocolName, written.metadata())));
     }
 
-    /** The same static member under another id; requests that wait for the old one are left out. */
+    /** A copy of this member with another id, without the pending requests of the old one. */
     ClassicMember under(String otherId) {
         var other =
                 new ClassicMember(
@@ -140,7 +140,7 @@ public final class ClassicMember {
         return protocols.stream().anyMatch(offered -> offered.name().equals(protocolName));
     }
 
-    /** Empty when it does not offer that protocol. */
+    /** Empty if it does not support that protocol. */
     public OpaqueBytes metadata(@Nullable String protocolName) {
         return protocols.stream()
                 .filter(offered -> offered.name().equals(protocolName))
@@ -191,14 +191,14 @@ public final class ClassicMember {
         awaitedSync = reply;
     }
 
-    /** Takes the request that waits for this member's JoinGroup; null without one. */
+    /** Removes and returns the member's pending JoinGroup reply, or null. */
     @Nullable Reply<JoinAnswer> takeAwaitedJoin() {
         Reply<JoinAnswer> taken = awaitedJoin;
         awaitedJoin = null;
         return taken;
     }
 
-    /** Takes the request that waits for this member's SyncGroup; null without one. */
+    /** Removes and returns the member's pending SyncGroup reply, or null. */
     @Nullable Reply<SyncAnswer> takeAwaitedSync() {
         Reply<SyncAnswer> taken = awaitedSync;
         awaitedSync = null;

@@ -18,7 +18,7 @@ import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.JoinPhaseEnds;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.SessionEnds;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.SyncPhaseEnds;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classic protocol as a whole: finds the group of each request, timer and entry, and hands it
- * to the one whose subject it is. Owned by the shard's loop.
+ * The entry point of the classic protocol: finds the group of each request, timer and log entry,
+ * and dispatches it to the matching rules. Owned by the coordinator partition's loop.
  */
 public final class ClassicProtocol {
 
@@ -96,7 +96,7 @@ public final class ClassicProtocol {
         groups.getOrCreate(written.groupId()).membership(group);
     }
 
-    /** The last heartbeats of the members are unknown: their sessions begin again. */
+    /** The members' last heartbeats are unknown, so their sessions restart. */
     public void onLoaded(Turn<GroupEntry> turn) {
         for (Group each : groups.all()) {
             if (!(each.membership() instanceof ClassicGroup group) || !group.hasMembers()) {
@@ -114,10 +114,10 @@ public final class ClassicProtocol {
     }
 
     /**
-     * Takes over members that lived by another protocol, and begins a rebalance.
-     *
-     * @param written without a leader: the next owner that reads it must begin that rebalance, too
-     * @param offers what each member can do besides the protocol that was written
+     * Takes over members from another protocol, and starts a rebalance.
+     * @param written has no leader, so that the next owner that replays it also starts the
+     * rebalance
+     * @param offers the protocols that each member supports besides the one that was written
      */
     public void adopt(
             ClassicGroupWritten written,
@@ -144,10 +144,10 @@ public final class ClassicProtocol {
         MemberSessions.renew(group, member, turn);
     }
 
-    /** Topics are the leader's business: it sees new partitions, and joins again. */
+    /** Does nothing: the group leader detects new partitions, and rejoins. */
     public void onMetadata(MetadataImage before, Turn<GroupEntry> turn) {}
 
-    /** Answers a join, now or when its generation begins. */
+    /** Handles a join. The response is sent now, or when its generation starts. */
     public void join(Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn) {
         Rejected wrong = nameless(join.groupId());
         if (wrong == null) {
@@ -208,7 +208,7 @@ public final class ClassicProtocol {
         if (group == null) {
             turn.refuse(
                     reply,
-                    Rejection.GROUP_ID_NOT_FOUND,
+                    ErrorCode.GROUP_ID_NOT_FOUND,
                     "Group " + describe.groupId() + " not found.");
         } else if (group.membership() instanceof ClassicGroup classic) {
             turn.grant(reply, Descriptions.of(classic));
@@ -217,7 +217,7 @@ public final class ClassicProtocol {
         } else {
             turn.refuse(
                     reply,
-                    Rejection.GROUP_ID_NOT_FOUND,
+                    ErrorCode.GROUP_ID_NOT_FOUND,
                     "Group " + describe.groupId() + " is not a classic group.");
         }
     }
@@ -227,7 +227,7 @@ public final class ClassicProtocol {
         return group != null && group.membership() instanceof ClassicGroup classic ? classic : null;
     }
 
-    /** Replaces what an empty group of another protocol left in the log. */
+    /** Replaces the log entries of an empty group of another protocol. */
     private ClassicGroup create(String groupId, Turn<GroupEntry> turn) {
         Group before = groups.find(groupId);
         Membership other = before == null ? null : before.membership();
@@ -246,7 +246,7 @@ public final class ClassicProtocol {
             return null;
         }
         return new Rejected(
-                Rejection.INCONSISTENT_GROUP_PROTOCOL,
+                ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 "group %s has members with group.protocol %s: set group.protocol=%s, or stop them first"
                         .formatted(
                                 join.groupId(),
@@ -261,7 +261,7 @@ public final class ClassicProtocol {
 
     private static @Nullable Rejected nameless(String groupId) {
         return groupId.isEmpty()
-                ? new Rejected(Rejection.INVALID_GROUP_ID, "the group id is empty: set group.id")
+                ? new Rejected(ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id")
                 : null;
     }
 

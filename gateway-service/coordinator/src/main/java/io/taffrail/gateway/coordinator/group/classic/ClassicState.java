@@ -1,17 +1,17 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
 /**
- * Where a group stands. Kafka's fifth state, Dead, is a group that there is none of: it is only
- * ever described.
+ * The state of a classic group. Kafka's fifth state, Dead, means that the group does not exist, and
+ * appears only in descriptions.
  */
 enum ClassicState {
     /** Without members; offsets and the last generation's number may be kept. */
     EMPTY("Empty"),
-    /** Members are asked to (re)join; the answers to JoinGroup wait. */
+    /** Members must join or rejoin, and JoinGroup responses are held back. */
     PREPARING_REBALANCE("PreparingRebalance"),
     /** A generation has begun, and waits for its leader's assignments. */
     COMPLETING_REBALANCE("CompletingRebalance"),
-    /** Every member has, or can have, its assignment. */
+    /** Every member has, or can fetch, its assignment. */
     STABLE("Stable");
 
     private final String wireName;

@@ -1,16 +1,16 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
-/** What can run out of time. */
+/** The timers of a classic group. */
 public sealed interface ClassicTimer {
 
     String groupId();
 
-    /** A member, or a client that was given an id and did not return, sent no heartbeat. */
+    /** A member, or a client with a pending member id, sent no heartbeat. */
     record SessionEnds(String groupId, String memberId) implements ClassicTimer {}
 
-    /** A member that has not joined by now is not in the next generation. */
+    /** A member that has not joined by now is excluded from the next generation. */
     record JoinPhaseEnds(String groupId) implements ClassicTimer {}
 
-    /** A member that has not synced by now is lost. */
+    /** A member that has not synced by now is removed. */
     record SyncPhaseEnds(String groupId) implements ClassicTimer {}
 }

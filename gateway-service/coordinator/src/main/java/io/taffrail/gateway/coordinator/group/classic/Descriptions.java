@@ -4,10 +4,10 @@ import io.taffrail.gateway.coordinator.group.classic.GroupDescription.Described;
 import java.util.List;
 import java.util.Objects;
 
-/** What a group looks like from outside. */
+/** Builds the descriptions of classic groups. */
 final class Descriptions {
 
-    /** A group that has only ever committed. */
+    /** A group that has only committed offsets. */
     static final GroupDescription OF_NO_MEMBERS =
             new GroupDescription(ClassicState.EMPTY.wireName(), "", "", List.of());
 

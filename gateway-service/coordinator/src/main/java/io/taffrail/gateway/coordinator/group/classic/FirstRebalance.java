@@ -1,13 +1,12 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
 /**
- * The first rebalance of an empty group, which waits for more members than the one that began it
- * (KIP-134): group.initial.rebalance.delay.ms, and that again as long as new members come, but
- * never longer than the first member's rebalance timeout.
- *
- * @param delayMs the wait that is under way
+ * The initial rebalance of an empty group, which waits for more members after the first (KIP-134).
+ * It waits for group.initial.rebalance.delay.ms, and again as long as new members join, but never
+ * longer than the first member's rebalance timeout.
+ * @param delayMs the current wait
  * @param remainingMs how much may still be added after it
- * @param hasNewcomer a member came since the wait began
+ * @param hasNewcomer whether a member has joined during the current wait
  */
 record FirstRebalance(int delayMs, int remainingMs, boolean hasNewcomer) {
 

@@ -4,9 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an admin is told of a group.
- *
- * @param state in Kafka's words
+ * The description of a classic group.
+ * @param state Kafka's state name
  * @param protocolType empty in a group that never had members
  * @param protocolName empty unless the group is stable
  */
@@ -14,8 +13,8 @@ public record GroupDescription(
         String state, String protocolType, String protocolName, List<Described> members) {
 
     /**
-     * @param metadata empty unless the group is stable: before that, it is open which of a member's
-     *     protocols counts
+     * @param metadata empty unless the group is stable, because until then the member's protocol is
+     * undecided
      */
     public record Described(
             String memberId,

@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Heartbeat;
 import io.taffrail.kernel.fault.Rejected;
 
-/** Heartbeats, and what becomes of members whose heartbeats stay away. */
+/** Handles heartbeats and session timeouts. */
 final class HeartbeatRules {
 
     private final Rebalance rebalance;
@@ -52,8 +52,8 @@ final class HeartbeatRules {
                         && !member.isNew()
                         && (member.isAwaitingJoin() || member.isAwaitingSync());
         if (member == null || waitsForUs) {
-            // A member that waits for an answer sends no heartbeats, and its session begins again
-            // with the answer.
+            // A member that awaits a response sends no heartbeats, and its session restarts with
+            // the response.
             return;
         }
         PendingReplies.refuseAll(

@@ -3,23 +3,21 @@ package io.taffrail.gateway.coordinator.group.classic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a member that joins is told. */
+/** The result of a join. */
 public sealed interface JoinAnswer {
 
     String memberId();
 
-    /** The member is to come again with this id: MEMBER_ID_REQUIRED (KIP-394). */
+    /** The member must join again with this id: MEMBER_ID_REQUIRED (KIP-394). */
     record ComeAgain(String memberId) implements JoinAnswer {}
 
     /**
-     * The member is in.
-     *
-     * @param generation that it is a member of
-     * @param protocolName by which the leader assigns
-     * @param leader the id of the member that assigns
-     * @param members all members with their metadata for that protocol; empty unless told to the
-     *     one that assigns
-     * @param skipAssignment the leader is to leave the assignment as it is (KIP-814)
+     * The member has joined.
+     * @param generation the generation that it belongs to
+     * @param protocolName the protocol that the leader assigns with
+     * @param leader the member id of the leader
+     * @param members all members with their metadata for that protocol; empty except for the leader
+     * @param skipAssignment whether the leader must keep the current assignment (KIP-814)
      */
     record Joined(
             String memberId,

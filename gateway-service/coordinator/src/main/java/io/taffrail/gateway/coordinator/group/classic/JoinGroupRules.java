@@ -6,11 +6,14 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** JoinGroup: new members, those that return with the id that they were given, and known ones. */
+/**
+ * Handles JoinGroup for new members, clients that return with a pending member id, and existing
+ * members.
+ */
 final class JoinGroupRules {
 
     private final Supplier<GroupSettings> settings;
@@ -23,7 +26,7 @@ final class JoinGroupRules {
         this.staticReturn = new StaticReturn(rebalance);
     }
 
-    /** What can be refused without a look at the group; null when it must be looked at. */
+    /** Runs the checks that do not need the group. Returns null if they pass. */
     @Nullable Rejected judge(Join join) {
         return settings.get().objectionToSessionTimeout(join.sessionTimeoutMs());
     }
@@ -32,14 +35,14 @@ final class JoinGroupRules {
         if (!hasRoomFor(group, join.memberId())) {
             turn.refuse(
                     reply,
-                    Rejection.GROUP_MAX_SIZE_REACHED,
+                    ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "group %s has reached its group.max.size of %d members: increase the limit"
                             .formatted(group.id(), settings.get().maxSize()));
             sendAway(group, join.memberId(), turn);
         } else if (!group.canAgreeWith(join)) {
             turn.refuse(
                     reply,
-                    Rejection.INCONSISTENT_GROUP_PROTOCOL,
+                    ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     ("group %s has %s and supports none of the protocols %s of %s: all members must support a"
                                     + " common protocol")
                             .formatted(
@@ -61,8 +64,8 @@ final class JoinGroupRules {
     }
 
     /**
-     * While a group prepares, members that have joined count, not all of them: when the bound was
-     * lowered, the last ones to rejoin have to go.
+     * While a group prepares a rebalance, only members that have rejoined count, so that the last
+     * to rejoin are removed if the limit was lowered.
      */
     private boolean hasRoomFor(ClassicGroup group, String memberId) {
         int sizeMax = settings.get().maxSize();
@@ -95,7 +98,7 @@ final class JoinGroupRules {
         if (before != null) {
             staticReturn.handle(group, before, memberId, join, reply, turn);
         } else if (instanceId == null && join.canBeToldItsId()) {
-            // A client whose first request times out asks again. Had it been let in at once, each
+            // A client whose first request times out retries it. If it were admitted at once, each
             // attempt would leave a dead member behind (KIP-394).
             group.promise(memberId);
             MemberSessions.beginPromised(group, memberId, join.sessionTimeoutMs(), turn);
@@ -136,12 +139,13 @@ final class JoinGroupRules {
         }
         boolean isUnchanged = member.protocols().equals(join.protocols());
         if (group.is(ClassicState.COMPLETING_REBALANCE) && isUnchanged) {
-            // The answer to its first request was lost.
+            // The response to its first request was lost.
             turn.grant(reply, JoinResponses.to(group, member));
         } else if (group.is(ClassicState.STABLE) && isUnchanged && !group.isLeader(member.id())) {
             turn.grant(reply, JoinResponses.to(group, member));
         } else {
-            // A leader rejoins when it knows better than the others, such as of new partitions.
+            // A leader rejoins when it detects a change that the others do not, such as new
+            // partitions.
             member.update(join);
             PendingReplies.joinOf(group, member, reply, turn);
             String reason =

@@ -5,12 +5,12 @@ import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Participant;
 import java.util.List;
 import java.util.Objects;
 
-/** What members are told of the generation that they are in. */
+/** Builds JoinGroup responses for the current generation. */
 final class JoinResponses {
 
     private JoinResponses() {}
 
-    /** The leader is told of all members, since it is to assign. */
+    /** The leader receives all members, since it computes the assignment. */
     static Joined to(ClassicGroup group, ClassicMember member) {
         boolean assigns = group.isLeader(member.id());
         return joined(
@@ -21,7 +21,7 @@ final class JoinResponses {
                 false);
     }
 
-    /** A static member is back, and the assignment stays as it is (KIP-814). */
+    /** For a static member that has rejoined. The assignment is unchanged (KIP-814). */
     static Joined back(ClassicGroup group, ClassicMember member) {
         boolean leads = group.isLeader(member.id());
         return joined(
@@ -32,7 +32,7 @@ final class JoinResponses {
                 leads);
     }
 
-    /** As above, to a client that would assign if it knew that it leads. */
+    /** As above, for a client that would compute an assignment if it knew that it is the leader. */
     static Joined backUnawares(ClassicGroup group, ClassicMember member, String leaderBefore) {
         return joined(group, member, leaderBefore, List.of(), false);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** LeaveGroup: members that end, and static members that an admin sends away (KIP-345). */
+/** Handles LeaveGroup for members that leave, and for members that an admin removes (KIP-345). */
 final class LeaveGroupRules {
 
     private final Rebalance rebalance;
@@ -37,13 +37,13 @@ final class LeaveGroupRules {
         if (group.members().size() < before.size()) {
             rebalance.beginOrGoOn(group, trigger(group, before, leave, gone + " left"), turn);
         } else {
-            // A member that was only promised an id may have been the last one to wait for.
+            // A client with a pending member id may have been the last one awaited.
             rebalance.endIfComplete(group, turn);
         }
         turn.grant(reply, List.copyOf(outcomes));
     }
 
-    /** Of the first that has left, which is the only one unless an admin sent several away. */
+    /** Names the first member that left, which is the only one unless an admin removed several. */
     private static Trigger trigger(
             ClassicGroup group, List<ClassicMember> before, Leave leave, String words) {
         ClassicMember gone =
@@ -84,7 +84,7 @@ final class LeaveGroupRules {
         return null;
     }
 
-    /** The answer for every member when there is no such group. */
+    /** The result for every member if the group does not exist. */
     static List<LeaveResult> ofNothing(Leave leave) {
         return leave.leavers().stream()
                 .map(leaver ->

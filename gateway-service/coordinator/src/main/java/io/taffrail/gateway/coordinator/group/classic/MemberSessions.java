@@ -4,13 +4,13 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.SessionEnds;
 
-/** How long members live without a sign of life. */
+/** Schedules the session timeouts of members. */
 final class MemberSessions {
 
     /**
-     * A new member cannot send heartbeats before its first JoinGroup is answered. If it went away
-     * meanwhile would go unnoticed, and one that tries again and again would leave a trail of dead
-     * members; so it has this long, whatever its session timeout. As in Kafka.
+     * A new member cannot send heartbeats before its first JoinGroup response. Its disappearance
+     * would go unnoticed, and a client that keeps retrying would leave many dead members behind. As
+     * in Kafka, it therefore gets this timeout, regardless of its session timeout.
      */
     static final int NEW_MEMBER_MS = 5 * 60 * 1000;
 

@@ -1,10 +1,10 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the member id, instance id and generation of a request. Null when all are right. */
+/** Checks the member id, instance id and generation of a request. Returns null if all are valid. */
 final class MemberValidation {
 
     private MemberValidation() {}
@@ -18,7 +18,7 @@ final class MemberValidation {
             }
             if (!known.id().equals(memberId)) {
                 return new Rejected(
-                        Rejection.FENCED_INSTANCE_ID,
+                        ErrorCode.FENCED_INSTANCE_ID,
                         "static member %s of group %s is now %s, not %s: give each process a unique instance id"
                                 .formatted(instanceId, group.id(), known.id(), memberId));
             }
@@ -34,7 +34,7 @@ final class MemberValidation {
         }
         if (generation != group.generation()) {
             return new Rejected(
-                    Rejection.ILLEGAL_GENERATION,
+                    ErrorCode.ILLEGAL_GENERATION,
                     "member %s has generation %d, but group %s is at generation %d: rejoin the group"
                             .formatted(memberId, generation, group.id(), group.generation()));
         }
@@ -60,12 +60,12 @@ final class MemberValidation {
             }
         } else if (!isTransactional) {
             return new Rejected(
-                    Rejection.UNKNOWN_MEMBER_ID,
+                    ErrorCode.UNKNOWN_MEMBER_ID,
                     "group %s has %d active members, and only they can commit: stop them first"
                             .formatted(group.id(), group.members().size()));
         }
         if (!isTransactional && group.is(ClassicState.COMPLETING_REBALANCE)) {
-            // The member knows the generation but not yet what it is to read in it.
+            // The member knows the generation, but not yet its assignment.
             return rebalancing(group);
         }
         return null;
@@ -73,13 +73,13 @@ final class MemberValidation {
 
     static Rejected unknown(String groupId, String who) {
         return new Rejected(
-                Rejection.UNKNOWN_MEMBER_ID,
+                ErrorCode.UNKNOWN_MEMBER_ID,
                 "group %s has no %s: rejoin without a member id".formatted(groupId, who));
     }
 
     static Rejected rebalancing(ClassicGroup group) {
         return new Rejected(
-                Rejection.REBALANCE_IN_PROGRESS,
+                ErrorCode.REBALANCE_IN_PROGRESS,
                 "group %s is rebalancing after generation %d: rejoin the group"
                         .formatted(group.id(), group.generation()));
     }

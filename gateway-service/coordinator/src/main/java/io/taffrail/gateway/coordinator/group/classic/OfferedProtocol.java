@@ -1,9 +1,8 @@
 package io.taffrail.gateway.coordinator.group.classic;
 
 /**
- * A way to assign that a member can take part in.
- *
+ * An assignment protocol that a member supports.
  * @param name such as {@code range} or {@code cooperative-sticky}
- * @param metadata what the leader has to know of the member under it
+ * @param metadata what the leader needs to know about the member under this protocol
  */
 public record OfferedProtocol(String name, OpaqueBytes metadata) {}

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Bytes that members say to each other through the coordinator: metadata of a protocol, or an
- * assignment. The coordinator compares and keeps them; only the topics of a consumer's subscription
- * are ever looked at. The array never changes after it was handed over.
+ * Bytes that members exchange through the coordinator: protocol metadata or an assignment. The
+ * coordinator compares and stores them, and parses only the topics of a consumer's subscription.
+ * The array must not be modified after it is passed in.
  */
 public record OpaqueBytes(byte[] bytes) {
 

@@ -4,9 +4,9 @@ import io.taffrail.gateway.coordinator.Reply;
 import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 
-/** The requests that wait for a member's JoinGroup or SyncGroup: each is answered exactly once. */
+/** The pending JoinGroup and SyncGroup requests of members. Each gets exactly one response. */
 final class PendingReplies {
 
     private PendingReplies() {}
@@ -50,16 +50,19 @@ final class PendingReplies {
         }
     }
 
-    /** The member will not be answered in any other way. */
+    /** Rejects the member's pending requests, which would otherwise get no response. */
     static void refuseAll(ClassicMember member, Rejected rejected, Turn<GroupEntry> turn) {
         refuseJoin(member, rejected, turn);
         refuseSync(member, rejected, turn);
     }
 
-    /** A client asks again when its connection broke; the answer to the first is never read. */
+    /**
+     * A client retries when its connection breaks, and never reads the response to the first
+     * request.
+     */
     private static Rejected retried(ClassicGroup group, ClassicMember member) {
         return new Rejected(
-                Rejection.REBALANCE_IN_PROGRESS,
+                ErrorCode.REBALANCE_IN_PROGRESS,
                 "member %s of group %s sent a newer request, which supersedes this one"
                         .formatted(member.id(), group.id()));
     }

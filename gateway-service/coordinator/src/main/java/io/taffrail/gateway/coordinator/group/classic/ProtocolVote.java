@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which protocol a generation assigns by: one that all members offer, and that most of them like
- * best among those. Of two that are liked by as many, the one that the earlier member voted for.
+ * Selects a generation's protocol: of those that all members support, the one that most members
+ * prefer. A tie goes to the protocol that the earlier member voted for.
  */
 public final class ProtocolVote {
 
@@ -22,14 +22,17 @@ public final class ProtocolVote {
         return ballot.stream().anyMatch(offered -> offered.name().equals(name));
     }
 
-    /** Null without members; they always have one in common, or they were not let in. */
+    /**
+     * Null without members. Members always have a protocol in common, because others are not
+     * admitted.
+     */
     static @Nullable String elect(Collection<ClassicMember> members) {
         return electAmong(members.stream().map(ClassicMember::protocols).toList());
     }
 
     /**
-     * @param ballots what each member offers, in the order of its preference
-     * @return null when there is none that all of them offer
+     * @param ballots each member's protocols, in order of preference
+     * @return null if no protocol is supported by all
      */
     public static @Nullable String electAmong(List<List<OfferedProtocol>> ballots) {
         Map<String, Integer> votes = new LinkedHashMap<>();

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * From one generation to the next: all members are asked to join, and when they have, or their time
- * is up, the members that are there become the next generation.
+ * Moves a group to its next generation: all members must rejoin, and when they have or the timeout
+ * expires, the remaining members form the generation.
  */
 final class Rebalance {
 
@@ -24,7 +24,7 @@ final class Rebalance {
         this.settings = settings;
     }
 
-    /** Begins one, or ends the one that is under way if no member is missing any more. */
+    /** Starts a rebalance, or completes the one in progress if all members have joined. */
     void beginOrGoOn(ClassicGroup group, Trigger trigger, Turn<GroupEntry> turn) {
         if (group.is(ClassicState.PREPARING_REBALANCE)) {
             if (trigger.cause().isTimeout()) {
@@ -52,7 +52,7 @@ final class Rebalance {
         for (ClassicMember member : group.members()) {
             if (member.isAwaitingSync()) {
                 PendingReplies.refuseSync(member, MemberValidation.rebalancing(group), turn);
-                // Its session was left alone while it waited, and may be over or all but over.
+                // Its session was not renewed while it waited, and may have expired or be about to.
                 MemberSessions.renew(group, member, turn);
             }
         }
@@ -72,7 +72,7 @@ final class Rebalance {
         }
     }
 
-    /** A first rebalance waits its whole delay, since more members may come. */
+    /** An initial rebalance waits for its whole delay, since more members may join. */
     void endIfComplete(ClassicGroup group, Turn<GroupEntry> turn) {
         boolean canEnd =
                 group.is(ClassicState.PREPARING_REBALANCE) && group.firstRebalance() == null;
@@ -104,8 +104,8 @@ final class Rebalance {
             return;
         }
         if (!electLeader(group)) {
-            // Only static members are left, and none of them has joined: they are waited for until
-            // they come or their sessions end.
+            // Only static members are left, and none has rejoined. Wait until they do or their
+            // sessions expire.
             turn.schedule(new JoinPhaseEnds(group.id()), group.rebalanceTimeoutMs());
             return;
         }
@@ -124,7 +124,7 @@ final class Rebalance {
         turn.schedule(new SyncPhaseEnds(group.id()), group.rebalanceTimeoutMs());
     }
 
-    /** Static members stay as long as their sessions: they may only be restarting. */
+    /** Static members are kept until their sessions expire, because they may only be restarting. */
     private static void removeWhoDidNotJoin(ClassicGroup group, Turn<GroupEntry> turn) {
         for (ClassicMember member : List.copyOf(group.members())) {
             if (!member.isAwaitingJoin() && !member.isStatic()) {
@@ -136,7 +136,9 @@ final class Rebalance {
         }
     }
 
-    /** The leader must be a member that is told; false when none has joined. */
+    /**
+     * The leader must be a member that awaits a join response. Returns false if none has joined.
+     */
     private static boolean electLeader(ClassicGroup group) {
         String leader = group.leader();
         ClassicMember current = leader == null ? null : group.find(leader);

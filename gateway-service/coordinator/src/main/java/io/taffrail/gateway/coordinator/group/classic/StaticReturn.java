@@ -5,13 +5,13 @@ import io.taffrail.gateway.coordinator.Turn;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Join;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Objects;
 
 /**
- * A static member comes without its member id: its process was restarted (KIP-345). It gets a new
- * id, which fences the old process, and in a stable group it takes its assignment over without a
- * rebalance.
+ * Handles a static member that joins without a member id because its process restarted (KIP-345).
+ * It gets a new id, which fences the old process. In a stable group, it takes over its assignment
+ * without a rebalance.
  */
 final class StaticReturn {
 
@@ -49,7 +49,8 @@ final class StaticReturn {
                 return;
             }
         }
-        // While a generation completes, its leader assigns to the old id: it must begin again.
+        // While a rebalance is completing, the leader assigns to the old id, so the rebalance must
+        // restart.
         PendingReplies.joinOf(group, member, reply, turn);
         rebalance.beginOrGoOn(
                 group,
@@ -60,7 +61,7 @@ final class StaticReturn {
 
     private static Rejected fenced(ClassicGroup group, ClassicMember before) {
         return new Rejected(
-                Rejection.FENCED_INSTANCE_ID,
+                ErrorCode.FENCED_INSTANCE_ID,
                 "another process has joined group %s as %s: give each process a unique instance id"
                         .formatted(group.id(), before.instanceId()));
     }

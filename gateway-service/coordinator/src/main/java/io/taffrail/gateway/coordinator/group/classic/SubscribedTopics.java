@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that consumers read, out of the metadata that they send each other. Every version of
- * ConsumerProtocolSubscription begins with that of version 0, which is all that is read here:
+ * Reads the topics of consumers from their protocol metadata. Every version of
+ * ConsumerProtocolSubscription starts with the fields of version 0, and only those are read:
  *
  * <pre>
  * version: int16, topics: int32 count, then each int16 length and UTF-8 bytes
@@ -24,8 +24,8 @@ final class SubscribedTopics {
     private SubscribedTopics() {}
 
     /**
-     * Empty when that is unknown: the members are no consumers, have not chosen a protocol yet, or
-     * send something else than consumers do.
+     * Empty if the topics are unknown: the members are not consumers, have not selected a protocol
+     * yet, or send metadata in another format.
      */
     static Optional<Set<String>> of(
             String protocolType, @Nullable String protocolName, Collection<ClassicMember> members) {

@@ -3,9 +3,8 @@ package io.taffrail.gateway.coordinator.group.classic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member that synced is told.
- *
- * @param assignment as the leader wrote it; empty when the leader did not think of the member
+ * The result of a sync.
+ * @param assignment as the leader wrote it; empty if the leader omitted the member
  */
 public record SyncAnswer(
         @Nullable String protocolType, @Nullable String protocolName, OpaqueBytes assignment) {}

@@ -6,13 +6,14 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest.Sync;
 import io.taffrail.gateway.coordinator.group.classic.ClassicTimer.SyncPhaseEnds;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SyncGroup: members wait until their leader has assigned. The assignments are written before any
- * member is told of them, so that after a takeover all members still read what they did.
+ * Handles SyncGroup: members wait until the leader has sent the assignments. These are written to
+ * the log before any member receives them, so that all members keep their partitions after a
+ * failover.
  */
 final class SyncGroupRules {
 
@@ -58,7 +59,7 @@ final class SyncGroupRules {
                             turn.nowMs());
             Rejected tooLarge = turn.objection(written);
             if (tooLarge == null) {
-                // Becomes stable by the replay of what is written.
+                // Replaying the entry makes the group stable.
                 turn.write(written);
                 answerAll(group, turn);
             } else {
@@ -68,7 +69,7 @@ final class SyncGroupRules {
     }
 
     /**
-     * All waiting members are told, and the group rebalances again: its members may be others by
+     * Rejects all waiting members and rebalances again, since the membership may have changed by
      * then.
      */
     private void refuseAll(ClassicGroup group, Rejected reason, Turn<GroupEntry> turn) {
@@ -87,13 +88,13 @@ final class SyncGroupRules {
             Reply<SyncAnswer> waiting = member.takeAwaitedSync();
             if (waiting != null) {
                 turn.grant(waiting, assigned(group, member));
-                // Its session was left alone while it waited.
+                // Its session was not renewed while it waited.
                 MemberSessions.renew(group, member, turn);
             }
         }
     }
 
-    /** A member that has joined and not synced is gone; the others rebalance without it. */
+    /** Removes members that joined but did not sync. The others rebalance without them. */
     void onSyncPhaseEnds(ClassicGroup group, Turn<GroupEntry> turn) {
         boolean isLate =
                 group.is(ClassicState.COMPLETING_REBALANCE) || group.is(ClassicState.STABLE);
@@ -115,7 +116,7 @@ final class SyncGroupRules {
         return new SyncAnswer(group.protocolType(), group.protocolName(), member.assignment());
     }
 
-    /** KIP-559: a member that says what it believes is told when it is wrong. */
+    /** KIP-559: a protocol type or name in the request must match the group's. */
     private static @Nullable Rejected judgeProtocol(ClassicGroup group, Sync sync) {
         boolean agrees =
                 (sync.protocolType() == null || sync.protocolType().equals(group.protocolType()))
@@ -125,7 +126,7 @@ final class SyncGroupRules {
             return null;
         }
         return new Rejected(
-                Rejection.INCONSISTENT_GROUP_PROTOCOL,
+                ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 "group %s uses protocol %s %s, but member %s uses %s %s: rejoin the group"
                         .formatted(
                                 group.id(),

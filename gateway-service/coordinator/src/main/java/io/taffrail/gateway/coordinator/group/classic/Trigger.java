@@ -5,11 +5,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a rebalance begins.
- *
- * @param client the client id of the member that caused it; empty when none did
- * @param timeoutMs the time that the member had; 0 without a timeout
- * @param words for the log
+ * The cause of a rebalance.
+ * @param client the client id of the member that caused it; empty if none did
+ * @param timeoutMs the timeout that expired; 0 if the cause is not a timeout
+ * @param words the description for the log
  */
 record Trigger(Cause cause, String client, long timeoutMs, String words) {
 
@@ -35,8 +34,8 @@ record Trigger(Cause cause, String client, long timeoutMs, String words) {
     }
 
     /**
-     * @param reason what the member said (KIP-800), or null. Kafka's Java client says that its poll
-     *     timeout has expired: the time between two polls was too long.
+     * @param reason the member's reason (KIP-800), or null. Kafka's Java client reports an expired
+     * poll timeout if the time between two polls was too long.
      */
     static Trigger left(ClassicMember member, @Nullable String reason, String words) {
         boolean isLatePoll = isLatePoll(reason);

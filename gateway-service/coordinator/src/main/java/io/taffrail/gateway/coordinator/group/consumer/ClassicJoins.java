@@ -15,15 +15,15 @@ import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JoinGroup in a group that assigns on the coordinator: what a heartbeat is to others. No member
- * waits for another, none leads, and the member's epoch is its generation (KIP-848, Online
+ * Handles JoinGroup in a KIP-848 group, where it takes the place of a heartbeat. No member waits
+ * for another, there is no leader, and the member epoch serves as the generation (KIP-848, Online
  * migration).
  */
 final class ClassicJoins {
@@ -79,9 +79,10 @@ final class ClassicJoins {
     }
 
     /**
-     * Ids that are given away are not remembered, so an unknown one may be new. Not so if it says
-     * that it reads something: that may be another's by now, and a member that is let in could
-     * commit for it. Kafka lets it in; here it is told, so that it drops what it had.
+     * Issued member ids are not stored, so an unknown id may be new. It is not new if the client
+     * reports owned partitions: they may belong to another member by now, and the client could
+     * commit for them if it were admitted. Kafka admits it; here it is rejected, so that it drops
+     * those partitions.
      */
     private static boolean hasBeenThrownOut(
             ConsumerGroup group, Join join, EmbeddedSubscription subscription) {
@@ -101,7 +102,7 @@ final class ClassicJoins {
     private @Nullable Rejected objection(ConsumerGroup group, Join join) {
         if (conversions.policy() == MigrationPolicy.DISABLED) {
             return new Rejected(
-                    Rejection.INCONSISTENT_GROUP_PROTOCOL,
+                    ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     ("group %s has members with group.protocol consumer, and group.consumer.migration.policy is"
                                     + " disabled: set group.protocol=consumer, or stop them first")
                             .formatted(group.id()));
@@ -120,7 +121,7 @@ final class ClassicJoins {
                         && group.sharesProtocolWith(join.protocols());
         if (!canTakePart) {
             return new Rejected(
-                    Rejection.INCONSISTENT_GROUP_PROTOCOL,
+                    ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     ("group %s is a consumer group and supports none of the protocols %s of protocol type %s: all"
                                     + " members must support a common protocol")
                             .formatted(
@@ -136,7 +137,7 @@ final class ClassicJoins {
 
     private static Rejected unreadable(ConsumerGroup group, Join join, MalformedEmbedded why) {
         return new Rejected(
-                Rejection.INCONSISTENT_GROUP_PROTOCOL,
+                ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 ("cannot parse the subscription of a member of group %s with protocol %s, %s: use one of"
                                 + " Kafka's assignors")
                         .formatted(group.id(), preferred(join).name(), why.getMessage()));

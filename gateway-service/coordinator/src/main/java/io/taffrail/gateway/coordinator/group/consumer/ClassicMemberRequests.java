@@ -15,7 +15,7 @@ import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,8 +25,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SyncGroup, Heartbeat and LeaveGroup in a group that assigns on the coordinator. A member learns
- * by its heartbeat that it is to rejoin, and by its sync what it reads.
+ * Handles SyncGroup, Heartbeat and LeaveGroup in a KIP-848 group. A heartbeat response instructs a
+ * member to rejoin, and the sync response has its assignment.
  */
 final class ClassicMemberRequests {
 
@@ -156,7 +156,7 @@ final class ClassicMemberRequests {
         return instanceId == null ? group.member(memberId) : group.staticMember(instanceId);
     }
 
-    /** Whether the name of a static member is that member's. */
+    /** Checks that the instance id belongs to that member. */
     static @Nullable Rejected objectionToInstance(
             ConsumerGroup group, String memberId, String instanceId) {
         ConsumerMember owner = group.staticMember(instanceId);
@@ -186,7 +186,7 @@ final class ClassicMemberRequests {
         return generation == member.epoch()
                 ? null
                 : new Rejected(
-                        Rejection.ILLEGAL_GENERATION,
+                        ErrorCode.ILLEGAL_GENERATION,
                         "member %s of group %s sent generation %d, but is at generation %d: rejoin the group"
                                 .formatted(memberId, group.id(), generation, member.epoch()));
     }
@@ -199,7 +199,7 @@ final class ClassicMemberRequests {
 
     private static Rejected rebalancing(ConsumerGroup group, ConsumerMember member) {
         return new Rejected(
-                Rejection.REBALANCE_IN_PROGRESS,
+                ErrorCode.REBALANCE_IN_PROGRESS,
                 ("group %s is at epoch %d, but member %s is at epoch %d with assignment changes pending:"
                                 + " rejoin the group")
                         .formatted(group.id(), group.epoch(), member.id(), member.epoch()));
@@ -207,7 +207,7 @@ final class ClassicMemberRequests {
 
     private static Rejected otherProtocol(ConsumerGroup group, Sync sync, String protocolName) {
         return new Rejected(
-                Rejection.INCONSISTENT_GROUP_PROTOCOL,
+                ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                 "member %s of group %s joined with protocol consumer %s, but synced with %s %s: rejoin the group"
                         .formatted(
                                 sync.memberId(),

@@ -4,10 +4,9 @@ import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import java.util.List;
 
 /**
- * What a member of this group that talks the classic protocol has told besides its subscription.
- *
- * @param sessionTimeoutMs its own, where others have that of the coordinator
- * @param protocols that it can assign by, in the order of its preference; at least one
+ * The additional state of a member that uses the classic protocol in a KIP-848 group.
+ * @param sessionTimeoutMs its own timeout, whereas other members use the coordinator's
+ * @param protocols its supported protocols, in order of preference; at least one
  */
 public record ClassicMemberState(int sessionTimeoutMs, List<OfferedProtocol> protocols) {
 
@@ -18,7 +17,7 @@ public record ClassicMemberState(int sessionTimeoutMs, List<OfferedProtocol> pro
         protocols = List.copyOf(protocols);
     }
 
-    /** By which it understands what it is assigned. */
+    /** The protocol with which it interprets its assignment. */
     public OfferedProtocol preferred() {
         return protocols.getFirst();
     }

@@ -1,11 +1,11 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Which members may commit and fetch offsets: only those that know their epoch. */
+/** Validates offset commits and fetches: a member must send its current epoch. */
 final class CommitRules {
 
     private CommitRules() {}
@@ -16,7 +16,7 @@ final class CommitRules {
         if (isOutsider && !group.hasMembers()) {
             return null;
         }
-        // TxnOffsetCommit need not say who commits (KIP-447).
+        // TxnOffsetCommit need not identify the member (KIP-447).
         if (isOutsider && isTransactional && memberId.isEmpty()) {
             return null;
         }
@@ -27,10 +27,10 @@ final class CommitRules {
         if (member.epoch() == memberEpoch) {
             return null;
         }
-        Rejection reason =
+        ErrorCode reason =
                 isTransactional || member.speaksClassic()
-                        ? Rejection.ILLEGAL_GENERATION
-                        : Rejection.STALE_MEMBER_EPOCH;
+                        ? ErrorCode.ILLEGAL_GENERATION
+                        : ErrorCode.STALE_MEMBER_EPOCH;
         return stale(reason, member, memberEpoch);
     }
 
@@ -47,8 +47,8 @@ final class CommitRules {
                 ? null
                 : stale(
                         member.speaksClassic()
-                                ? Rejection.ILLEGAL_GENERATION
-                                : Rejection.STALE_MEMBER_EPOCH,
+                                ? ErrorCode.ILLEGAL_GENERATION
+                                : ErrorCode.STALE_MEMBER_EPOCH,
                         member,
                         memberEpoch);
     }
@@ -70,7 +70,7 @@ final class CommitRules {
                 && held.epochOf(topicId, partition) <= memberEpoch;
     }
 
-    private static Rejected stale(Rejection reason, ConsumerMember member, int memberEpoch) {
+    private static Rejected stale(ErrorCode reason, ConsumerMember member, int memberEpoch) {
         return new Rejected(
                 reason,
                 "member epoch "

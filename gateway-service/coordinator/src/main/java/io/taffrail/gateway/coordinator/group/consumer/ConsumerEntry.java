@@ -6,20 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log remembers of a group of this protocol. The newest entry of a key counts; one without
- * a value forgets what its key stands for.
+ * A log entry of a KIP-848 group. The newest entry of a key applies, and one without a value is a
+ * tombstone.
  */
 public sealed interface ConsumerEntry extends GroupEntry {
 
-    /** The group's epoch, and the state of the topics for which it was reached (type 3). */
+    /** The group epoch, and the hash of the topics at that epoch (type 3). */
     record GroupEpoch(String groupId, @Nullable Value value) implements ConsumerEntry {
         public record Value(int epoch, long topicsHash) {}
     }
 
-    /** What Kafka before 4.1 kept of topics (type 4); read, and otherwise passed over. */
+    /** The topic metadata that Kafka stored before 4.1 (type 4). It is read and ignored. */
     record OldTopicMetadata(String groupId) implements ConsumerEntry {}
 
-    /** Who a member is, and what it wants (type 5). */
+    /** A member's identity and subscription (type 5). */
     record MemberSubscribed(
             String groupId, String memberId, @Nullable MemberSubscription subscription)
             implements ConsumerEntry {}
@@ -29,21 +29,21 @@ public sealed interface ConsumerEntry extends GroupEntry {
         public record Value(int epoch, long timestampMs) {}
     }
 
-    /** What a member is to read in the end (type 7). */
+    /** A member's target assignment (type 7). */
     record MemberTarget(String groupId, String memberId, @Nullable PartitionSet partitions)
             implements ConsumerEntry {}
 
-    /** How far a member has come (type 8). */
+    /** A member's current assignment (type 8). */
     record MemberAssigned(String groupId, String memberId, @Nullable CurrentAssignment assignment)
             implements ConsumerEntry {}
 
-    /** The topics that a regular expression stands for (type 16). */
+    /** The topics that a regular expression matches (type 16). */
     record RegexResolved(String groupId, String regex, @Nullable Resolution resolution)
             implements ConsumerEntry {
 
         /**
          * @param topics in order
-         * @param imageIndex of the metadata that was looked at
+         * @param imageIndex the index of the metadata image that it was resolved against
          */
         public record Resolution(List<String> topics, long imageIndex, long timestampMs) {
             public Resolution {

@@ -25,13 +25,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a group that assigns on the coordinator (KIP-848). All of it is in the log, and only
- * {@link Replay} changes it; what is not, is the note of the topics that were looked at last, and
+ * The state of a group with server-side assignment (KIP-848). It is stored in the log, and only
+ * {@link Replay} changes it. The exceptions are the record of which topics were last checked, and
  * the causes of the latest rebalances.
  */
 public final class ConsumerGroup implements Membership {
 
-    /** Kafka keeps epoch 1 for a group without its first assignment, so the first one is 2. */
+    /**
+     * Kafka reserves epoch 1 for a group without an assignment, so the first assignment has epoch
+     * 2.
+     */
     static final int EPOCH_BEFORE_FIRST = 1;
 
     private final String id;
@@ -40,7 +43,7 @@ public final class ConsumerGroup implements Membership {
     private final Map<String, PartitionSet> targets = new HashMap<>();
     private final GroupSubscriptions groupSubscriptions = new GroupSubscriptions();
     private final PartitionOwners partitionOwners = new PartitionOwners();
-    // Compaction can leave a member's assignment before the entry that tells of the member.
+    // Compaction can leave a member's assignment before its subscription entry.
     private final Map<String, CurrentAssignment> early = new HashMap<>();
     private final RecentRebalances recentRebalances = new RecentRebalances();
     private int epoch = EPOCH_BEFORE_FIRST;
@@ -49,7 +52,7 @@ public final class ConsumerGroup implements Membership {
     private long topicsHash;
     private @Nullable MetadataImage checkedImage;
     private long regexesCheckedAt = -1;
-    // Classic members that were told to rejoin; their timers are not in the log either.
+    // Classic members that were instructed to rejoin. Like their timers, this is not in the log.
     private final Set<String> awaitedJoins = new HashSet<>();
 
     ConsumerGroup(String id) {
@@ -88,7 +91,7 @@ public final class ConsumerGroup implements Membership {
         return members.size();
     }
 
-    /** The last member's departure is written as the time of the target. */
+    /** The last member's departure is written as the timestamp of the target assignment. */
     @Override
     public long emptySinceMs() {
         return targetTimeMs > 0 ? targetTimeMs : Membership.super.emptySinceMs();
@@ -105,7 +108,7 @@ public final class ConsumerGroup implements Membership {
         return recentRebalances;
     }
 
-    /** A topic that is gone has no name any more, and is left out. */
+    /** A deleted topic has no name, and is omitted. */
     @Override
     public Set<TopicPartition> assigned(MetadataImage image) {
         Set<TopicPartition> assigned = new HashSet<>();
@@ -153,11 +156,13 @@ public final class ConsumerGroup implements Membership {
         return CommitRules.judgeFetch(this, memberId, memberEpoch);
     }
 
-    /** Heartbeats alone keep a session alive here. */
+    /** Only heartbeats renew a session in this protocol. */
     @Override
     public void onCommit(String memberId, Turn<GroupEntry> turn) {}
 
-    /** In the order in which Kafka takes it in: a member goes when nothing of it is left. */
+    /**
+     * Uses the order that Kafka expects on replay: a member is deleted after all its other entries.
+     */
     @Override
     public void erase(Turn<GroupEntry> turn) {
         List<String> memberIds = List.copyOf(members.keySet());
@@ -171,7 +176,7 @@ public final class ConsumerGroup implements Membership {
         turn.write(new ConsumerEntry.GroupEpoch(id, null));
     }
 
-    /** The group epoch: rises when subscriptions or their topics change. */
+    /** The group epoch, which increases when subscriptions or their topics change. */
     public int epoch() {
         return epoch;
     }
@@ -181,12 +186,12 @@ public final class ConsumerGroup implements Membership {
         return targetEpoch;
     }
 
-    /** Of the topics as they were when the epoch was set; see {@link TopicsHash}. */
+    /** The hash of the topics when the epoch was set; see {@link TopicsHash}. */
     long topicsHash() {
         return topicsHash;
     }
 
-    /** What {@link #topicsHash} would be of these topics. */
+    /** The value that {@link #topicsHash} would have for this image. */
     public long topicsHashOf(MetadataImage image) {
         return TopicsHash.of(groupSubscriptions, image);
     }
@@ -208,7 +213,7 @@ public final class ConsumerGroup implements Membership {
         return memberId == null ? null : members.get(memberId);
     }
 
-    /** Whether a classic member with one of these protocols can be among those that are in. */
+    /** Whether one of these protocols is supported by all current classic members. */
     boolean sharesProtocolWith(List<OfferedProtocol> offers) {
         List<ClassicMemberState> others =
                 members.values().stream()
@@ -219,14 +224,14 @@ public final class ConsumerGroup implements Membership {
                 .anyMatch(offer -> others.stream().allMatch(each -> each.offers(offer.name())));
     }
 
-    /** Whether another member holds what a waiting member is still to get. */
+    /** Whether another member still owns a partition of this member's target assignment. */
     boolean mustWait(ConsumerMember member) {
         PartitionSet missing =
                 target(member.id()).minus(member.assignment().assigned().partitions());
         return !missing.where((topicId, p) -> !isFreeFor(member.id(), topicId, p)).isEmpty();
     }
 
-    /** Nothing that is waited for of that member happens any more. */
+    /** Cancels all timers of that member. */
     public static void endTimers(String groupId, String memberId, Turn<GroupEntry> turn) {
         turn.cancel(new ConsumerTimer.SessionTimer(groupId, memberId));
         turn.cancel(new ConsumerTimer.RevocationTimer(groupId, memberId));
@@ -234,7 +239,7 @@ public final class ConsumerGroup implements Membership {
         turn.cancel(new ConsumerTimer.SyncTimer(groupId, memberId));
     }
 
-    /** False when it was told to rejoin before, and has not. */
+    /** Returns false if it was already instructed to rejoin, and has not. */
     boolean beginAwaitingJoin(String memberId) {
         return awaitedJoins.add(memberId);
     }
@@ -251,15 +256,14 @@ public final class ConsumerGroup implements Membership {
         return groupSubscriptions;
     }
 
-    /** Whether that member may be given the partition without another reader. */
+    /** Whether no other member owns the partition, so that it can be assigned to this one. */
     boolean isFreeFor(String memberId, UUID topicId, int partition) {
         return partitionOwners.isFreeFor(memberId, topicId, partition);
     }
 
     /**
      * The assignor with the most votes, or else the first.
-     *
-     * @param offered those that the coordinator is set to use
+     * @param offered the assignors that the coordinator is configured with
      */
     Assignor assignor(List<Assignor> offered) {
         Assignor chosen = offered.getFirst();
@@ -272,14 +276,17 @@ public final class ConsumerGroup implements Membership {
         return chosen;
     }
 
-    /** Whether the topics may have changed since they were looked at; says so once per image. */
+    /** Whether the topics may have changed since the last check. Returns true once per image. */
     boolean seesAnew(MetadataImage image) {
         boolean isNew = checkedImage != image;
         checkedImage = image;
         return isNew;
     }
 
-    /** Whether topics came or went since regular expressions were resolved; says so once. */
+    /**
+     * Whether topics were created or deleted since regular expressions were resolved. Returns true
+     * once per change.
+     */
     boolean resolvesAnew(long topicSet) {
         boolean isNew = regexesCheckedAt != topicSet;
         regexesCheckedAt = topicSet;
@@ -304,7 +311,7 @@ public final class ConsumerGroup implements Membership {
         }
     }
 
-    /** Null forgets the member. */
+    /** A null subscription removes the member. */
     void replaySubscription(String memberId, @Nullable MemberSubscription subscription) {
         ConsumerMember before = members.get(memberId);
         if (before != null) {

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.group.consumer;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import java.util.List;
 
-/** A group as people see it (KIP-848). */
+/** The description of a KIP-848 group. */
 public record ConsumerGroupDescription(
         String groupId,
         String state,
@@ -13,8 +13,8 @@ public record ConsumerGroupDescription(
         List<Member> members) {
 
     /**
-     * @param assigned what it reads or still has to give up
-     * @param target what it is to read
+     * @param assigned the partitions that it owns, including those pending revocation
+     * @param target its target assignment
      */
     public record Member(
             String memberId,

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
-/** A member as the log has it. Immutable. */
+/** A member's state in the log. Immutable. */
 public record ConsumerMember(
         String id, MemberSubscription subscription, CurrentAssignment assignment) {
 
@@ -12,7 +12,7 @@ public record ConsumerMember(
         return subscription.instanceId() != null;
     }
 
-    /** Whether it joins and syncs, where others send the heartbeats of this protocol. */
+    /** Whether it uses JoinGroup and SyncGroup instead of KIP-848 heartbeats. */
     boolean speaksClassic() {
         return subscription.classic() != null;
     }

@@ -9,7 +9,7 @@ import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.classic.ClassicRequest;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -18,7 +18,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The protocol of KIP-848 for the groups of one shard. Single-threaded, as its machine is. */
+/**
+ * The KIP-848 protocol for the groups of one coordinator partition. Single-threaded, like its state
+ * machine.
+ */
 public final class ConsumerProtocol {
 
     private final Groups groups;
@@ -33,15 +36,15 @@ public final class ConsumerProtocol {
     private final Regexes regexes = new Regexes();
 
     /**
-     * @param groups of the shard, shared with the other protocol
+     * @param groups the partition's groups, shared with the classic protocol
      */
     public ConsumerProtocol(Groups groups, Supplier<GroupSettings> settings) {
         this(groups, settings, Conversions.NONE);
     }
 
     /**
-     * @param groups of the shard, shared with the other protocol
-     * @param conversions from and to the other protocol
+     * @param groups the partition's groups, shared with the classic protocol
+     * @param conversions converts groups from and to the classic protocol
      */
     public ConsumerProtocol(
             Groups groups, Supplier<GroupSettings> settings, Conversions conversions) {
@@ -61,16 +64,15 @@ public final class ConsumerProtocol {
         this.replay = new Replay(groups, regexes);
     }
 
-    /** Whether what classic members ask of that group is answered here. */
+    /** Whether this protocol handles classic members' requests for that group. */
     public boolean serves(String groupId) {
         ConsumerGroup group = find(groupId);
         return group != null && group.hasMembers();
     }
 
     /**
-     * Answers a member that talks the classic protocol.
-     *
-     * @param request of a group that {@link #serves} tells of
+     * Handles a request from a member that uses the classic protocol.
+     * @param request for a group for which {@link #serves} is true
      */
     public void handleClassic(Call<?> call, ClassicRequest<?> request, Turn<GroupEntry> turn) {
         ConsumerGroup group =
@@ -87,7 +89,7 @@ public final class ConsumerProtocol {
             case ClassicRequest.Describe describe ->
                     turn.refuse(
                             call.replyTo(describe),
-                            Rejection.GROUP_ID_NOT_FOUND,
+                            ErrorCode.GROUP_ID_NOT_FOUND,
                             "Group " + describe.groupId() + " is not a classic group.");
         }
     }
@@ -130,7 +132,7 @@ public final class ConsumerProtocol {
         }
     }
 
-    /** In the form of Kafka's ids: base64 for URLs, without padding. */
+    /** In the format of Kafka's ids: URL-safe base64 without padding. */
     private static String newMemberId(UUID id) {
         ByteBuffer bytes =
                 ByteBuffer.allocate(16)
@@ -160,8 +162,8 @@ public final class ConsumerProtocol {
     }
 
     /**
-     * A group's epoch follows at its next heartbeat, which then gets the new assignment. Members
-     * that ended with their gateway are let go at once.
+     * A group's epoch advances at its next heartbeat, which then gets the new assignment. Members
+     * whose gateway has ended are removed at once.
      */
     public void onMetadata(MetadataImage before, Turn<GroupEntry> turn) {
         regexes.onMetadata(before, turn.image());

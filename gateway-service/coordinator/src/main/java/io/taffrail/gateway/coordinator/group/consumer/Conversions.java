@@ -11,10 +11,13 @@ import io.taffrail.kernel.fault.Rejected;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a group with members changes its protocol; this package knows only when (KIP-848). */
+/**
+ * Converts a group with members between protocols. This package only decides when to convert
+ * (KIP-848).
+ */
 public interface Conversions {
 
-    /** Where there is no other protocol. */
+    /** For a coordinator without another protocol. */
     Conversions NONE =
             new Conversions() {
                 @Override
@@ -52,24 +55,23 @@ public interface Conversions {
 
     MigrationPolicy policy();
 
-    /** Why members of another protocol cannot become members of this one, or null. */
+    /** Returns a rejection if the members of another protocol cannot be converted, or else null. */
     @Nullable Rejected objectionToUpgrade(String groupId, Membership other, Heartbeat joining);
 
     /**
-     * Replaces the members in the log by the same of this protocol.
-     *
-     * @return whether they were at rest, so that every member has its partitions
+     * Rewrites the members in the log as members of this protocol.
+     * @return whether the group was stable, so that every member has its partitions
      */
     boolean upgrade(String groupId, Membership other, Turn<GroupEntry> turn);
 
     /**
-     * @param remaining who stays in the group
+     * @param remaining the members that stay in the group
      */
     boolean canDowngrade(List<ConsumerMember> remaining);
 
-    /** Replaces the members, who all talk the classic protocol, and begins a rebalance. */
+    /** Converts the members, which all use the classic protocol, and starts a rebalance. */
     void downgrade(ConsumerGroup group, Turn<GroupEntry> turn);
 
-    /** Lets the classic protocol answer a member that joins a group that it has just taken over. */
+    /** Lets the classic protocol handle a join to a group that was just downgraded. */
     void rejoin(ClassicRequest.Join join, Reply<JoinAnswer> reply, Turn<GroupEntry> turn);
 }

@@ -3,13 +3,12 @@ package io.taffrail.gateway.coordinator.group.consumer;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 
 /**
- * How far a member has come.
- *
- * @param epoch that it must say in its heartbeats; {@link Heartbeat#LEAVE_FOR_A_WHILE} for a static
- *     member that is away
- * @param previousEpoch that it may still say, when the answer with the new one was lost
- * @param assigned what it may read
- * @param pendingRevocation what it had to give up, and has not yet
+ * A member's progress towards its target assignment.
+ * @param epoch the epoch that its heartbeats must have; {@link Heartbeat#LEAVE_FOR_A_WHILE} for a
+ * static member that has left temporarily
+ * @param previousEpoch still accepted, in case the response with the new epoch was lost
+ * @param assigned the partitions that it may read
+ * @param pendingRevocation the partitions that it must revoke, and has not yet
  */
 public record CurrentAssignment(
         int epoch,
@@ -18,7 +17,7 @@ public record CurrentAssignment(
         HeldPartitions assigned,
         HeldPartitions pendingRevocation) {
 
-    /** Of a member that has just joined. */
+    /** For a member that has just joined. */
     static final CurrentAssignment NEW =
             new CurrentAssignment(
                     Heartbeat.JOIN,
@@ -31,12 +30,12 @@ public record CurrentAssignment(
         return state == MemberState.STABLE && epoch == targetEpoch;
     }
 
-    /** Everything that no other member may read yet. */
+    /** All partitions that no other member may read yet. */
     PartitionSet held() {
         return assigned.partitions().plus(pendingRevocation.partitions());
     }
 
-    /** The partitions of a static member stay while it is away. */
+    /** A static member keeps its partitions while it is away. */
     CurrentAssignment away() {
         return new CurrentAssignment(
                 Heartbeat.LEAVE_FOR_A_WHILE,
@@ -50,7 +49,7 @@ public record CurrentAssignment(
         return epoch == Heartbeat.LEAVE_FOR_A_WHILE;
     }
 
-    /** For the member that takes the place of this one, which was away. */
+    /** For the member that replaces this static member after it has left. */
     CurrentAssignment inherited() {
         return new CurrentAssignment(
                 Heartbeat.JOIN, Heartbeat.JOIN, MemberState.STABLE, assigned, HeldPartitions.NONE);

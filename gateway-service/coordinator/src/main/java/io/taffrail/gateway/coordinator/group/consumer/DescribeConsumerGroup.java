@@ -1,5 +1,5 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
-/** Asks for all about one group. */
+/** Requests the description of one group. */
 public record DescribeConsumerGroup(String groupId)
         implements ConsumerRequest<ConsumerGroupDescription> {}

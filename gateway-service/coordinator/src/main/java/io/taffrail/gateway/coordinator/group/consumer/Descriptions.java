@@ -4,7 +4,7 @@ import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerGroupDescription.Member;
 import java.util.List;
 
-/** What people see of a group. */
+/** Builds the descriptions of KIP-848 groups. */
 final class Descriptions {
 
     private Descriptions() {}

@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.link.GatewayLife;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.NodeImage;
 import io.taffrail.kernel.metadata.NodeRole;
@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Members that are streams of a gateway live no longer than it does: one that the cluster has
- * fenced keeps none, and brings none in. Otherwise their partitions would have no reader until
- * their sessions end. Who they are stands in the client ids; members of other clients are left
- * alone.
+ * Removes the members that are streams of a gateway when that gateway ends. A fenced gateway keeps
+ * no members and cannot add any; otherwise their partitions would have no consumer until their
+ * sessions expire. Such members are identified by their client ids, and members of other clients
+ * are not affected.
  */
 final class GatewayMembers {
 
@@ -35,7 +35,7 @@ final class GatewayMembers {
         this.removal = removal;
     }
 
-    /** Those whose gateway went while this coordinator looked on. */
+    /** Removes members whose gateway ended while this coordinator was active. */
     void onMetadata(Groups groups, MetadataImage before, Turn<GroupEntry> turn) {
         MetadataImage now = turn.image();
         if (gateways(before).equals(gateways(now))) {
@@ -52,12 +52,15 @@ final class GatewayMembers {
         return image.nodes().stream().filter(node -> node.role() == NodeRole.GATEWAY).toList();
     }
 
-    /** Those whose gateway was gone when the shard was loaded: it may have owned it. */
+    /**
+     * Removes members whose gateway had ended before the load. That gateway may have been the
+     * previous coordinator.
+     */
     void onLoaded(ConsumerGroup group, Turn<GroupEntry> turn) {
         letGo(group, life -> life.isOutside(turn.image()), turn);
     }
 
-    /** All at once, for one rebalance. */
+    /** Removes them together, so that there is only one rebalance. */
     private void letGo(ConsumerGroup group, Predicate<GatewayLife> isOver, Turn<GroupEntry> turn) {
         Map<String, Boolean> known = new HashMap<>();
         List<ConsumerMember> gone =
@@ -80,13 +83,13 @@ final class GatewayMembers {
         }
     }
 
-    /** What there is against a new member: its gateway may have died since it asked. */
+    /** Rejects a joining member whose gateway has ended since it sent the request. */
     static @Nullable Rejected objection(Heartbeat heartbeat, MetadataImage image) {
         boolean isOutside =
                 heartbeat.isJoin() && is(heartbeat.clientId(), life -> life.isOutside(image));
         return isOutside
                 ? new Rejected(
-                        Rejection.COORDINATOR_NOT_AVAILABLE,
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
                         heartbeat.clientId()
                                 + " is fenced, so its streams cannot join a group: retry when it has rejoined the cluster")
                 : null;

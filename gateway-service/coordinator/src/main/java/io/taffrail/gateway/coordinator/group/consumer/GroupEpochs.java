@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Moves a group's epoch when what it reads from has changed, and its target to that epoch: once for
- * each epoch, and only when a member asks, so that members that leave together cost one assignment.
+ * Bumps a group's epoch when its subscriptions or topics have changed, and computes the target
+ * assignment for that epoch. The target is computed once per epoch, and only on a member's request,
+ * so members that leave together cost one assignment.
  */
 final class GroupEpochs {
 
@@ -38,10 +39,9 @@ final class GroupEpochs {
     }
 
     /**
-     * Resolves the group's regular expressions again when topics came or went.
-     *
-     * @param isVisible whether the client that asks may know of a topic
-     * @return whether one of them stands for other topics now
+     * Resolves the group's regular expressions again if topics were created or deleted.
+     * @param isVisible whether the requesting client may describe a topic
+     * @return whether any expression now matches different topics
      */
     boolean refreshRegexes(
             ConsumerGroup group, Predicate<String> isVisible, Turn<GroupEntry> turn) {
@@ -54,8 +54,8 @@ final class GroupEpochs {
     }
 
     /**
-     * @param hasChanged whether a member brought another subscription
-     * @param hasNewTopics whether a regular expression stands for other topics than before
+     * @param hasChanged whether a member has changed its subscription
+     * @param hasNewTopics whether a regular expression matches different topics than before
      */
     void advance(
             ConsumerGroup group, boolean hasChanged, boolean hasNewTopics, Turn<GroupEntry> turn) {
@@ -75,11 +75,11 @@ final class GroupEpochs {
         }
     }
 
-    /** After a member is gone. */
+    /** Bumps the epoch after a member was removed. */
     static void rise(ConsumerGroup group, Turn<GroupEntry> turn) {
         rise(group, TopicsHash.of(group.groupSubscriptions(), turn.image()), turn);
         if (!group.hasMembers()) {
-            // The retention of the group's offsets counts from now.
+            // The retention period of the group's offsets starts now.
             turn.write(
                     new TargetEpoch(
                             group.id(), new TargetEpoch.Value(group.targetEpoch(), turn.nowMs())));

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members of a group want, all together: names, regular expressions and votes are counted
- * as members come and go, so that no heartbeat has to ask all of them.
+ * The combined subscriptions of a group's members. Topic names, regular expressions and assignor
+ * votes are counted as members join and leave, so that a heartbeat need not scan all members.
  */
 final class GroupSubscriptions {
 
@@ -60,12 +60,12 @@ final class GroupSubscriptions {
         return resolutions.get(regex);
     }
 
-    /** The regular expressions that members have now. */
+    /** The regular expressions that members currently subscribe to. */
     Set<String> regexes() {
         return Collections.unmodifiableSet(regexes.keySet());
     }
 
-    /** Those that the log has topics for, also when no member has them any more. */
+    /** The expressions that have a resolution in the log, even if no member uses them any more. */
     List<String> resolvedRegexes() {
         return resolutions.keySet().stream().sorted().toList();
     }
@@ -74,7 +74,7 @@ final class GroupSubscriptions {
         return votes.getOrDefault(assignor, 0);
     }
 
-    /** The names of all topics that members want, whether they exist or not. */
+    /** The names of all subscribed topics, whether or not they exist. */
     Set<String> topics() {
         Set<String> topics = new TreeSet<>(names.keySet());
         for (String regex : regexes.keySet()) {

@@ -6,17 +6,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's sign of life, by which it also joins, leaves, and tells what has changed (KIP-848).
- * Null is what has not changed since its last heartbeat.
- *
- * @param memberId empty when the coordinator is to make one (version 0)
+ * A member's heartbeat, with which it also joins, leaves and reports changes (KIP-848). A null
+ * field is unchanged since its last heartbeat.
+ * @param memberId empty if the coordinator must generate one (version 0)
  * @param memberEpoch {@link #JOIN}, {@link #LEAVE}, {@link #LEAVE_FOR_A_WHILE}, or the member's
- *     epoch
- * @param rebalanceTimeoutMs how long it may take to give partitions up; -1 when not changed
- * @param owned what it reads now
- * @param makesOwnId whether the version asks members to name themselves (1)
- * @param isVisible whether the client may know of the topic of that name: a regular expression
- *     stands for no others
+ * epoch
+ * @param rebalanceTimeoutMs how long it may take to revoke partitions; -1 if unchanged
+ * @param owned the partitions that it currently owns
+ * @param makesOwnId whether the request version requires a client-generated member id (version 1)
+ * @param isVisible whether the client may describe the topic with that name; a regular expression
+ * matches only such topics
  */
 public record Heartbeat(
         String groupId,
@@ -38,12 +37,12 @@ public record Heartbeat(
     public static final int JOIN = 0;
     public static final int LEAVE = -1;
 
-    /** A static member goes, and wants to find its partitions when it comes back. */
+    /** A static member leaves temporarily, and keeps its partitions for its return. */
     public static final int LEAVE_FOR_A_WHILE = -2;
 
     static final int UNCHANGED_MS = -1;
 
-    /** Of a client that may know of every topic. */
+    /** For a client that may describe every topic. */
     public Heartbeat(
             String groupId,
             String memberId,
@@ -83,7 +82,7 @@ public record Heartbeat(
         return memberEpoch == LEAVE || memberEpoch == LEAVE_FOR_A_WHILE;
     }
 
-    /** Whether it says everything, as after an error: then the answer does so, too. */
+    /** Whether all fields are set, as after an error. The response is then a full one too. */
     boolean isFull() {
         return rebalanceTimeoutMs != UNCHANGED_MS
                 && (topicNames != null || topicRegex != null)

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * @param heartbeatIntervalMs when the next heartbeat is due; 0 for a member that left
- * @param assignment what the member is to read, or null when that has not changed
+ * @param assignment the member's assignment, or null if it is unchanged
  */
 public record HeartbeatAnswer(
         String memberId,

@@ -2,12 +2,12 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a heartbeat in itself, whatever the group: in Kafka's order and words. */
+/** Validates a heartbeat independently of its group, with Kafka's order of checks and messages. */
 final class HeartbeatChecks {
 
     private HeartbeatChecks() {}
@@ -71,7 +71,7 @@ final class HeartbeatChecks {
         }
         String supported = offered.stream().map(Assignor::name).collect(Collectors.joining(", "));
         return new Rejected(
-                Rejection.UNSUPPORTED_ASSIGNOR,
+                ErrorCode.UNSUPPORTED_ASSIGNOR,
                 "ServerAssignor "
                         + assignor
                         + " is not supported. Supported assignors: "
@@ -79,7 +79,10 @@ final class HeartbeatChecks {
                         + ".");
     }
 
-    /** As Kafka has it, blanks are nothing here; in the classic protocol they are a name. */
+    /**
+     * As in Kafka, a blank string counts as empty here, although it is a valid name in the classic
+     * protocol.
+     */
     private static boolean isEmpty(@Nullable String text) {
         return text != null && text.trim().isEmpty();
     }

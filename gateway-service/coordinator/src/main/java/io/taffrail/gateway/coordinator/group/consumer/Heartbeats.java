@@ -13,15 +13,15 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolve
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolved.Resolution;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A heartbeat of a member, or of a client that joins. Everything that can be refused is looked at
- * first; then the subscription, the group's epoch, the target and the member's own assignment
- * follow, each as far as it has changed.
+ * Handles the heartbeat of a member or a joining client. All validation comes first. Then the
+ * subscription, the group epoch, the target assignment and the member's own assignment are updated,
+ * each only if it has changed.
  */
 final class Heartbeats {
 
@@ -60,10 +60,9 @@ final class Heartbeats {
                         ? objectionToNewGroup(heartbeat, membership)
                         : MemberChecks.objection(
                                 group, heartbeat, before, settings.get().consumerMaxSize());
-        if (objection != null && objection.reason() == Rejection.GROUP_ID_NOT_FOUND) {
-            // It ends the client, so it must not come from a gateway that only believes that it
-            // owns the
-            // shard.
+        if (objection != null && objection.reason() == ErrorCode.GROUP_ID_NOT_FOUND) {
+            // This error is fatal to the client, so it must not come from a gateway that no longer
+            // owns the coordinator partition.
             turn.answerIfCurrent(reply, Answer.refused(objection));
             return;
         }
@@ -77,7 +76,7 @@ final class Heartbeats {
         } catch (UnusableRegex e) {
             turn.refuse(
                     reply,
-                    Rejection.INVALID_REGULAR_EXPRESSION,
+                    ErrorCode.INVALID_REGULAR_EXPRESSION,
                     Objects.requireNonNullElse(e.getMessage(), ""));
             return;
         }
@@ -105,7 +104,10 @@ final class Heartbeats {
         turn.grant(reply, reconcile(joined, heartbeat, turn));
     }
 
-    /** Before anything changes: a client can name as many topics as fit into a request. */
+    /**
+     * Checked before any state changes, because a client can name as many topics as fit in a
+     * request.
+     */
     private static @Nullable Rejected objectionToSize(
             @Nullable ConsumerMember before,
             Heartbeat heartbeat,
@@ -139,14 +141,18 @@ final class Heartbeats {
         if (heartbeat.isJoin() || ofOther != null) {
             return ofOther;
         }
-        // Kafka answers GROUP_ID_NOT_FOUND to both, which ends the client. One that slept while the
-        // group went back to the classic protocol may come again.
+        // Kafka returns GROUP_ID_NOT_FOUND in both cases, which is fatal to the client. A client
+        // that was paused while the group was downgraded to the classic protocol should be able to
+        // rejoin.
         return other == null
                 ? Refusals.unknownGroup(groupId)
                 : Refusals.unknownMember(groupId, heartbeat.memberId());
     }
 
-    /** Tells whether its members, if it has any, have what is theirs. */
+    /**
+     * Converts a group of another protocol. Returns whether its members, if any, all have their
+     * assignments.
+     */
     private boolean takeOver(Membership other, String groupId, Turn<GroupEntry> turn) {
         if (other.hasMembers()) {
             return conversions.upgrade(groupId, other, turn);
@@ -155,13 +161,16 @@ final class Heartbeats {
         return true;
     }
 
-    /** A static member that was away is back, or one that talked the classic protocol. */
+    /**
+     * Whether the heartbeat replaces a static member that was away, or that used the classic
+     * protocol.
+     */
     private static boolean isReplaced(ConsumerMember before, Heartbeat heartbeat) {
         boolean isOther = !before.id().equals(heartbeat.memberId());
         return before.assignment().isAway() || (before.speaksClassic() && isOther);
     }
 
-    /** The topics of an expression that the group does not know yet, or else null. */
+    /** The topics of an expression that the group has not resolved yet, or else null. */
     private static @Nullable Resolution newResolution(
             @Nullable ConsumerGroup group,
             @Nullable String regex,

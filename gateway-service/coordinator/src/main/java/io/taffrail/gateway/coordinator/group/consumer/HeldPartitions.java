@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions of a member, each with the epoch since which it has it: a commit that comes late is
- * good if the partition has not changed hands since (KIP-1251). Immutable.
+ * A member's partitions, each with the epoch at which it was assigned. A late commit is valid if
+ * the partition has not changed owner since (KIP-1251). Immutable.
  */
 public final class HeldPartitions {
 
@@ -23,7 +23,7 @@ public final class HeldPartitions {
         this.epochs = epochs;
     }
 
-    /** By topic and partition, the epoch. */
+    /** Creates the set from the assignment epochs, by topic and partition. */
     public static HeldPartitions of(Map<UUID, Map<Integer, Integer>> epochs) {
         Map<UUID, Set<Integer>> numbers = new HashMap<>();
         epochs.forEach((topicId, of) -> numbers.put(topicId, of.keySet()));
@@ -40,7 +40,7 @@ public final class HeldPartitions {
     }
 
     /**
-     * @throws IllegalArgumentException when the partition is not in here
+     * @throws IllegalArgumentException if the partition is not in the set
      */
     public int epochOf(UUID topicId, int partition) {
         Integer epoch = epochs.getOrDefault(topicId, Map.of()).get(partition);

@@ -1,15 +1,15 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a heartbeat comes from the member that it names (KIP-848, KIP-345). */
+/** Checks that a heartbeat comes from the member that it names (KIP-848, KIP-345). */
 final class MemberChecks {
 
     private MemberChecks() {}
 
-    /** The member that the heartbeat is about, or null when it is a new one. */
+    /** The member that the heartbeat refers to, or null for a new member. */
     static @Nullable ConsumerMember find(ConsumerGroup group, Heartbeat heartbeat) {
         String instanceId = heartbeat.instanceId();
         ConsumerMember byInstance = instanceId == null ? null : group.staticMember(instanceId);
@@ -18,8 +18,8 @@ final class MemberChecks {
     }
 
     /**
-     * @param member as {@link #find} found it
-     * @param sizeMax how many members there may be
+     * @param member the result of {@link #find}
+     * @param sizeMax the maximum number of members
      */
     static @Nullable Rejected objection(
             ConsumerGroup group,
@@ -31,8 +31,8 @@ final class MemberChecks {
         }
         String instanceId = heartbeat.instanceId();
         if (heartbeat.isJoin()) {
-            // A member that joins has nothing, so one that was forgotten by its client may start
-            // again; but the name of a static member is its own until it leaves or expires.
+            // A joining member owns nothing, so a member whose client has lost its state may start
+            // again. But an instance id belongs to its member until that member leaves or expires.
             return instanceId == null
                             || !isNamed(member, instanceId)
                             || member.id().equals(heartbeat.memberId())
@@ -57,7 +57,7 @@ final class MemberChecks {
 
     static Rejected full(int sizeMax) {
         return new Rejected(
-                Rejection.GROUP_MAX_SIZE_REACHED,
+                ErrorCode.GROUP_MAX_SIZE_REACHED,
                 "The consumer group has reached its maximum capacity of " + sizeMax + " members.");
     }
 
@@ -69,7 +69,7 @@ final class MemberChecks {
 
     private static Rejected unreleased(String memberId, String instanceId, String ownerId) {
         return new Rejected(
-                Rejection.UNRELEASED_INSTANCE_ID,
+                ErrorCode.UNRELEASED_INSTANCE_ID,
                 "Static member "
                         + memberId
                         + " with instance id "
@@ -84,9 +84,8 @@ final class MemberChecks {
         if (said > member.epoch()) {
             return fenced("greater", said, member.epoch());
         }
-        // The answer with the new epoch may have been lost. A member that reads nothing beyond what
-        // it
-        // was given by it does no harm.
+        // The response with the new epoch may have been lost. That is harmless if the member owns
+        // nothing beyond the assignment in that response.
         boolean isLate =
                 said == member.assignment().previousEpoch()
                         && heartbeat.owned() != null
@@ -99,7 +98,7 @@ final class MemberChecks {
 
     private static Rejected fenced(String how, int said, int known) {
         return new Rejected(
-                Rejection.FENCED_MEMBER_EPOCH,
+                ErrorCode.FENCED_MEMBER_EPOCH,
                 "The consumer group member has a "
                         + how
                         + " member epoch ("

@@ -11,9 +11,8 @@ import io.taffrail.protocol.wire.GroupRebalances.Cause;
 import java.util.List;
 
 /**
- * How members go: by their own wish, for a while, because they were not heard of in time, or with
- * the gateway that they live on. When no member of this protocol is left, the others go on in the
- * classic one.
+ * Removes members that leave permanently or temporarily, time out, or end with their gateway. If no
+ * KIP-848 member remains, the others continue under the classic protocol.
  */
 final class MemberRemoval {
 
@@ -54,7 +53,7 @@ final class MemberRemoval {
         turn.grant(reply, new HeartbeatAnswer(member.id(), heartbeat.memberEpoch(), 0, null));
     }
 
-    /** Takes members out; the others get their partitions with the next epoch or generation. */
+    /** Removes members. The others get their partitions with the next epoch or generation. */
     void remove(ConsumerGroup group, List<ConsumerMember> gone, Turn<GroupEntry> turn) {
         if (gone.isEmpty()) {
             return;
@@ -63,7 +62,7 @@ final class MemberRemoval {
             forget(group, member, turn);
             Regexes.dropIfUnused(group, member.subscription().regex(), turn);
         }
-        // The epoch does not rise then: members of another generation would have to throw away
+        // A downgrade does not bump the epoch: in a new generation, members would have to discard
         // what they read before they could commit it.
         if (conversions.canDowngrade(List.copyOf(group.members()))) {
             conversions.downgrade(group, turn);
@@ -72,7 +71,7 @@ final class MemberRemoval {
         }
     }
 
-    /** A static member is back under another id: it gets all that its former self had. */
+    /** A static member has returned with a new id, and inherits all of its previous state. */
     void replace(
             ConsumerGroup group, ConsumerMember former, String memberId, Turn<GroupEntry> turn) {
         var target = group.target(former.id());

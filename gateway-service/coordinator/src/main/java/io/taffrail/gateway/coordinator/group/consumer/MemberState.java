@@ -1,12 +1,12 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
-/** Where a member stands on its way to the target (KIP-848). */
+/** The state of a member's reconciliation with its target assignment (KIP-848). */
 public enum MemberState {
-    /** It has what the target of its epoch gives it. */
+    /** It has the target assignment of its epoch. */
     STABLE(0),
-    /** It was told to give partitions up, and has not said yet that it did. */
+    /** It must revoke partitions, and has not acknowledged that yet. */
     UNREVOKED_PARTITIONS(1),
-    /** It waits for partitions that others have to give up. */
+    /** It waits for partitions that other members must revoke. */
     UNRELEASED_PARTITIONS(2);
 
     private final byte code;
@@ -15,13 +15,13 @@ public enum MemberState {
         this.code = (byte) code;
     }
 
-    /** As in the log. */
+    /** The value in the log. */
     public byte code() {
         return code;
     }
 
     /**
-     * @throws IllegalArgumentException for a code of a newer version
+     * @throws IllegalArgumentException for a code from a newer version
      */
     public static MemberState of(byte code) {
         for (MemberState state : values()) {

@@ -5,13 +5,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a member is, and what it wants.
- *
- * @param instanceId of a static member (KIP-345), or null
- * @param topicNames in order, each once
+ * A member's identity and subscription.
+ * @param instanceId its static instance id (KIP-345), or null
+ * @param topicNames sorted and distinct
  * @param topicRegex empty for none
- * @param assignor that it votes for, or null
- * @param classic what a member of the classic protocol has besides; null for all others
+ * @param assignor the assignor that it votes for, or null
+ * @param classic the additional state of a classic member; null for all others
  */
 public record MemberSubscription(
         @Nullable String instanceId,
@@ -51,7 +50,7 @@ public record MemberSubscription(
                 null);
     }
 
-    /** What a heartbeat leaves of it; {@code before} is null for a new member. */
+    /** The subscription after applying a heartbeat. {@code before} is null for a new member. */
     static MemberSubscription after(@Nullable MemberSubscription before, Heartbeat heartbeat) {
         List<String> names = heartbeat.topicNames();
         int timeoutMs = heartbeat.rebalanceTimeoutMs();

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How long members may be silent, and how long they may take to give partitions up, to rejoin and
- * to sync. Timers are not in the log: after loading, every member has all of the time again.
+ * The session, revocation, rejoin and sync timeouts of members. Timers are not in the log, so every
+ * member gets its full timeout again after a load.
  */
 final class MemberTimeouts {
 
@@ -44,7 +44,7 @@ final class MemberTimeouts {
         turn.schedule(new RevocationTimer(group.id(), member.id()), rebalanceTimeoutMs(member));
     }
 
-    /** The time runs from the first time that it was told, however often it asks. */
+    /** The timeout runs from the first instruction to rejoin, however many requests follow. */
     void awaitJoin(ConsumerGroup group, ConsumerMember member, Turn<GroupEntry> turn) {
         if (group.beginAwaitingJoin(member.id())) {
             turn.schedule(new JoinTimer(group.id(), member.id()), rebalanceTimeoutMs(member));

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Who holds each partition, so that asking does not go through all members. A partition is held by
- * the member that may read it, and by one that was told to give it up and has not confirmed that.
+ * An index of each partition's owner, so that a lookup need not scan all members. A partition is
+ * owned by the member that it is assigned to, or by one that has not acknowledged its revocation.
  */
 final class PartitionOwners {
 
@@ -23,7 +23,10 @@ final class PartitionOwners {
                 partitionOwners.computeIfAbsent(topicId, _ -> new HashMap<>()).put(p, memberId));
     }
 
-    /** Frees what is still the member's: another one's entry may have come first. */
+    /**
+     * Releases only the partitions that the member still owns, because another member's entry may
+     * have come first.
+     */
     void release(String memberId, PartitionSet partitions) {
         partitions.forEach((topicId, p) -> {
             Map<Integer, String> of = partitionOwners.get(topicId);

@@ -8,7 +8,7 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerTimer.RevocationTi
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a member's next step towards its target, whichever protocol it asks in. */
+/** Writes a member's next step towards its target assignment, for members of either protocol. */
 final class Reconciler {
 
     private final MemberTimeouts sessions;
@@ -18,7 +18,7 @@ final class Reconciler {
     }
 
     /**
-     * @param owned what the member says that it reads, or null when it did not say
+     * @param owned the partitions that the member reports as owned, or null if it reported none
      */
     CurrentAssignment step(
             ConsumerGroup group,

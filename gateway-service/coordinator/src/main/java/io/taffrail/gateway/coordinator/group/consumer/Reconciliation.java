@@ -4,14 +4,14 @@ import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next step of one member towards its target (KIP-848). First it gives up what the target does
- * not have, and says so by what it owns; then it moves to the target's epoch and gets whatever no
- * member holds any more; the rest follows as others give it up.
- *
- * @param targetEpoch of the target assignment
- * @param target of this member
- * @param owned what the member says that it reads, or null when it did not say
- * @param isFree whether no other member holds a partition, not even to give it up
+ * The next step of one member towards its target assignment (KIP-848). The member first revokes the
+ * partitions that are not in the target, and acknowledges that through its owned partitions. It
+ * then moves to the target's epoch and gets the partitions that are free. The rest follow as other
+ * members revoke them.
+ * @param targetEpoch the epoch of the target assignment
+ * @param target this member's target assignment
+ * @param owned the partitions that the member reports as owned, or null if it reported none
+ * @param isFree whether no other member owns a partition, even pending revocation
  */
 record Reconciliation(
         int targetEpoch,
@@ -19,12 +19,12 @@ record Reconciliation(
         @Nullable PartitionSet owned,
         PartitionSet.Choice isFree) {
 
-    /** Where the member stands after this heartbeat; the same when there is nothing to do. */
+    /** The member's assignment after this heartbeat; unchanged if there is nothing to do. */
     CurrentAssignment next(CurrentAssignment now) {
         return switch (now.state()) {
             case STABLE -> now.epoch() == targetEpoch ? now : towards(now, now.epoch());
             case UNREVOKED_PARTITIONS ->
-                    // The epoch rises with each revocation that is acknowledged.
+                    // The epoch increases with each acknowledged revocation.
                     stillOwns(now.pendingRevocation().partitions())
                             ? now
                             : towards(now, now.epoch() + 1);
@@ -55,7 +55,7 @@ record Reconciliation(
                 HeldPartitions.NONE);
     }
 
-    /** A member that does not say what it owns may own anything. */
+    /** A member that does not report its partitions may own any of them. */
     private boolean stillOwns(PartitionSet partitions) {
         return owned == null || owned.overlaps(partitions);
     }

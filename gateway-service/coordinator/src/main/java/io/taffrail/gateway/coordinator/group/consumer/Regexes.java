@@ -14,17 +14,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which topics the regular expressions of a shard's groups stand for. They are resolved when a
- * member brings one, and again, at the group's next heartbeat, when topics or permissions have
- * changed.
+ * Resolves the regular expressions of a coordinator partition's groups to topics. An expression is
+ * resolved when a member subscribes to it, and again at the group's next heartbeat after topics or
+ * permissions have changed.
  */
 final class Regexes {
 
-    // Rises with each such change. Not in the log: after loading, all are resolved again.
+    // Incremented on each such change. It is not in the log, so all expressions are resolved again
+    // after a load.
     private long topicSet;
     private boolean isAnyUsed;
 
-    /** From now on it matters which topics there are. */
+    /** Starts tracking changes to the set of topics. */
     void used() {
         isAnyUsed = true;
     }
@@ -57,7 +58,7 @@ final class Regexes {
     }
 
     /**
-     * @param isVisible whether the client that asks may know of a topic
+     * @param isVisible whether the requesting client may describe a topic
      */
     static Resolution resolve(String regex, Predicate<String> isVisible, Turn<GroupEntry> turn)
             throws UnusableRegex {
@@ -67,7 +68,7 @@ final class Regexes {
                 TopicRegex.parse(regex).matching(names), turn.image().appliedIndex(), turn.nowMs());
     }
 
-    /** Writes what has changed; tells whether anything has. */
+    /** Writes the resolutions that have changed, and returns whether there were any. */
     boolean refresh(ConsumerGroup group, Predicate<String> isVisible, Turn<GroupEntry> turn) {
         if (!group.resolvesAnew(topicSet)) {
             return false;
@@ -83,7 +84,7 @@ final class Regexes {
         return hasChanged;
     }
 
-    /** Null keeps what there is: the expression was good when its member brought it. */
+    /** Null keeps the current resolution: the expression was valid when its member subscribed. */
     private static @Nullable Resolution refreshed(
             String regex, Predicate<String> isVisible, Turn<GroupEntry> turn) {
         try {
@@ -93,7 +94,7 @@ final class Regexes {
         }
     }
 
-    /** Forgets the topics of an expression that no member has any more. */
+    /** Deletes the resolution of an expression that no member uses any more. */
     static void dropIfUnused(ConsumerGroup group, @Nullable String regex, Turn<GroupEntry> turn) {
         if (regex == null || group.groupSubscriptions().regexes().contains(regex)) {
             return;

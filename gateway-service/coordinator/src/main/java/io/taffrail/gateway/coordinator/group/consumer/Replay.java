@@ -12,9 +12,9 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.TargetEpoch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes entries into the groups: the only place that changes one. A compacted log may begin
- * anywhere in a group's life, so each entry stands for itself, and what forgets something that is
- * not there makes nothing.
+ * Applies log entries to groups, and is the only code that modifies one. A compacted log may start
+ * anywhere in a group's history, so each entry is self-contained, and a tombstone for missing state
+ * creates nothing.
  */
 final class Replay {
 
@@ -36,7 +36,7 @@ final class Replay {
                 }
             }
             case OldTopicMetadata _ -> {
-                // The topics' hash has taken its place.
+                // Superseded by the topics hash.
             }
             case MemberSubscribed e -> {
                 ConsumerGroup group = at(e.groupId(), e.subscription());
@@ -75,7 +75,7 @@ final class Replay {
         }
     }
 
-    /** The group; null when it is not there and the entry has nothing to remember. */
+    /** The group, or null if it does not exist and the entry is a tombstone. */
     private @Nullable ConsumerGroup at(String groupId, @Nullable Object value) {
         if (value != null) {
             return make(groupId);

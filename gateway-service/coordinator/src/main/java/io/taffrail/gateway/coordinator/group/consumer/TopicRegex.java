@@ -7,21 +7,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A regular expression over whole topic names, in RE2's syntax as in Kafka (KIP-848). RE2 never
- * backtracks, so the time for a name is at most the size of the expression times its length. That
- * size has bounds of its own, because {@code {n}} writes its operand n times.
+ * A regular expression that matches whole topic names, in RE2 syntax as in Kafka (KIP-848). RE2
+ * never backtracks, so matching a name takes at most the expression's size times the name's length.
+ * That size has its own limits, because {@code {n}} expands its operand n times.
  */
 final class TopicRegex {
 
     static final int LENGTH_MAX = 4096;
 
-    /** Of the compiled program. An expression without repetitions has about one for a character. */
+    /**
+     * The size limit of the compiled program. Without repetitions, it has about one instruction per
+     * character.
+     */
     static final int INSTRUCTIONS_MAX = 10_000;
 
-    /** Characters once repetitions are written out; beyond that it is not even compiled. */
+    /**
+     * The limit in characters with repetitions expanded. A longer expression is not even compiled.
+     */
     private static final int WRITTEN_OUT_MAX = 200_000;
 
-    /** RE2 refuses expressions that repeat anything more often, nested repetitions included. */
+    /** RE2 rejects expressions that repeat anything more often, including nested repetitions. */
     private static final int REPETITIONS_MAX = 1_000;
 
     private static final Pattern COUNTED = Pattern.compile("\\{(?:\\d+,)?(\\d+),?\\}");
@@ -57,7 +62,7 @@ final class TopicRegex {
         }
     }
 
-    /** How often a part of the expression can be written at most. */
+    /** The maximum number of times that any part of the expression can be expanded. */
     private static long repetitions(String text) {
         long product = 1;
         Matcher counted = COUNTED.matcher(text);
@@ -76,7 +81,7 @@ final class TopicRegex {
                         + " steps: use fewer repetitions.");
     }
 
-    /** Those of the names that it matches from end to end, in their order. */
+    /** The names that it matches in full, in their original order. */
     List<String> matching(Iterable<String> names) {
         List<String> matching = new ArrayList<>();
         for (String name : names) {

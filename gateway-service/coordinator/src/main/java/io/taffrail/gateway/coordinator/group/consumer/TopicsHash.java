@@ -4,9 +4,9 @@ import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.TopicImage;
 
 /**
- * A fingerprint of the topics that a group wants: which of them exist, under which id, and with how
- * many partitions. It stands in the log, so that a change is noticed even if it came while the
- * group's shard moved. The sum does not depend on an order, and never changes between versions.
+ * A fingerprint of a group's subscribed topics: which of them exist, their ids and their partition
+ * counts. It is stored in the log, so that a change is detected even if it happened while the
+ * coordinator partition moved. The sum is independent of order, and never changes between versions.
  */
 final class TopicsHash {
 

@@ -1,6 +1,9 @@
 package io.taffrail.gateway.coordinator.group.consumer;
 
-/** A regular expression that cannot be subscribed to; the message tells its sender why. */
+/**
+ * A regular expression that cannot be used in a subscription. The message is returned to the
+ * client.
+ */
 final class UnusableRegex extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -26,9 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A group without members of KIP-848's protocol goes on as a classic one: its epoch is the
- * generation, and the members rebalance. It is written without a leader, since no generation has
- * agreed on what it says; the next owner of the shard begins that rebalance if none has.
+ * Converts a group without KIP-848 members to a classic group: its epoch becomes the generation,
+ * and the members rebalance. It is written without a leader, since no generation has agreed on its
+ * contents. If that rebalance has not happened, the next owner of the coordinator partition starts
+ * it.
  */
 final class Downgrade {
 
@@ -81,7 +82,7 @@ final class Downgrade {
                 turn);
     }
 
-    /** With what the member was told to read, which is what it reads until it rejoins. */
+    /** Includes the member's current assignment, which it keeps reading until it rejoins. */
     private static WrittenMember written(
             ConsumerMember member, String protocolName, MetadataImage image) {
         MemberSubscription subscription = member.subscription();
@@ -110,7 +111,7 @@ final class Downgrade {
         try {
             return EmbeddedSubscription.read(metadata.bytes()).version();
         } catch (MalformedEmbedded e) {
-            // Only the one that it likes best was looked at when it joined.
+            // Only its preferred protocol was validated when it joined.
             return 0;
         }
     }

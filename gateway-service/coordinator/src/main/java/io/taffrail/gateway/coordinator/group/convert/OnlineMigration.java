@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The conversions between the two protocols of a shard. */
+/** Converts the groups of a coordinator partition between the two protocols. */
 public final class OnlineMigration implements Conversions {
 
     private final ClassicProtocol classic;
@@ -28,8 +28,8 @@ public final class OnlineMigration implements Conversions {
     private final Upgrade upgrade;
 
     /**
-     * @param groups of the shard
-     * @param classic the protocol that groups come from, and go back to
+     * @param groups the partition's groups
+     * @param classic the protocol that groups are upgraded from and downgraded to
      */
     public OnlineMigration(
             Groups groups, ClassicProtocol classic, Supplier<GroupSettings> settings) {

@@ -26,7 +26,7 @@ import io.taffrail.gateway.coordinator.group.embedded.EmbeddedAssignment;
 import io.taffrail.gateway.coordinator.group.embedded.EmbeddedSubscription;
 import io.taffrail.gateway.coordinator.group.embedded.MalformedEmbedded;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -35,8 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A classic group becomes one of KIP-848: its generation is the group's epoch and every member's,
- * and what its leader assigned last is both target and assignment. In Kafka's order of entries.
+ * Converts a classic group to a KIP-848 group. Its generation becomes the group epoch and every
+ * member's epoch, and the leader's last assignment becomes both the target and the current
+ * assignment. Entries are written in Kafka's order.
  */
 final class Upgrade {
 
@@ -57,7 +58,7 @@ final class Upgrade {
     private record Read(
             ClassicMember member, EmbeddedSubscription subscription, EmbeddedAssignment assigned) {}
 
-    /** Refused as Kafka refuses it: as if there were no such group of this protocol. */
+    /** Rejects an upgrade as Kafka does: as if there were no KIP-848 group with that id. */
     @Nullable Rejected objection(ClassicGroup group, Heartbeat joining) {
         int size = group.members().size();
         int sizeMax = settings.get().consumerMaxSize();
@@ -72,7 +73,7 @@ final class Upgrade {
         }
         if (size == sizeMax && group.find(joining.memberId()) == null) {
             return new Rejected(
-                    Rejection.GROUP_MAX_SIZE_REACHED,
+                    ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "The consumer group has reached its maximum capacity of "
                             + sizeMax
                             + " members.");
@@ -97,7 +98,7 @@ final class Upgrade {
 
     private static Rejected refusal(ClassicGroup group, String why) {
         return new Rejected(
-                Rejection.GROUP_ID_NOT_FOUND,
+                ErrorCode.GROUP_ID_NOT_FOUND,
                 "Cannot upgrade classic group %s to consumer group because %s."
                         .formatted(group.id(), why));
     }
@@ -106,8 +107,7 @@ final class Upgrade {
         List<Read> all = new ArrayList<>();
         String protocolName = group.protocolName();
         if (protocolName == null) {
-            // There was no generation yet, and no member was told of one: those that wait for it
-            // join again.
+            // There has been no generation yet, so the members that wait for one rejoin.
             return all;
         }
         for (ClassicMember member : group.members()) {
@@ -125,7 +125,7 @@ final class Upgrade {
         return all;
     }
 
-    /** Tells whether all of them have what is theirs. */
+    /** Returns whether all members have their assignments. */
     boolean convert(ClassicGroup classic, Turn<GroupEntry> turn) {
         String groupId = classic.id();
         int generation = classic.generation();
@@ -177,8 +177,9 @@ final class Upgrade {
     }
 
     /**
-     * @param pending what a cooperative member said that it reads when it joined, and was not given
-     *     again: its leader waits until it has given that up, and so must the one after it
+     * @param pending the partitions that a cooperative member owned when it joined, and was not
+     * assigned again. The classic leader would wait for their revocation, and so must the
+     * coordinator
      */
     private static CurrentAssignment current(
             int generation, PartitionSet assigned, PartitionSet pending) {

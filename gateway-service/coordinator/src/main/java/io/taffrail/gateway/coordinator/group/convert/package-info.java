@@ -1,6 +1,7 @@
 /**
- * A group changes its protocol while it has members (KIP-848, Online migration): which groups may,
- * and the entries by which the log has them in the other one. Owned by the shard's loop.
+ * Converts a group between protocols while it has members (KIP-848, Online migration): decides
+ * which groups may convert, and writes their entries for the other protocol. Owned by the
+ * coordinator partition's loop.
  */
 @NullMarked
 package io.taffrail.gateway.coordinator.group.convert;

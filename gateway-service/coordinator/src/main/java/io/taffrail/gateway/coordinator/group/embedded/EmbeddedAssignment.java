@@ -15,20 +15,20 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * What a consumer is told to read (ConsumerProtocolAssignment 0–3 of Kafka, which are alike):
+ * A consumer's assignment (Kafka's ConsumerProtocolAssignment 0–3, which are identical):
  *
  * <pre>
  * version: int16, assigned: [topic: string, partitions: [int32]], userData: bytes or null
  * </pre>
  *
- * @param hasUserData whether an assignor of the client's own says more than partitions
+ * @param hasUserData whether a custom assignor added data besides the partitions
  */
 public record EmbeddedAssignment(Map<String, List<Integer>> partitions, boolean hasUserData) {
 
     private static final short VERSION_MAX = 3;
     private static final int NULL = -1;
 
-    /** No bytes are nothing to read. */
+    /** An empty array is an empty assignment. */
     public static EmbeddedAssignment read(byte[] bytes) throws MalformedEmbedded {
         return bytes.length == 0
                 ? new EmbeddedAssignment(Map.of(), false)
@@ -42,7 +42,7 @@ public record EmbeddedAssignment(Map<String, List<Integer>> partitions, boolean 
         return new EmbeddedAssignment(partitions, userData != null && userData.length > 0);
     }
 
-    /** Topics that there are no more are left out. */
+    /** Deleted topics are omitted. */
     public static PartitionSet partitionSet(
             Map<String, List<Integer>> byName, MetadataImage image) {
         Map<UUID, List<Integer>> byId = new HashMap<>();
@@ -56,9 +56,8 @@ public record EmbeddedAssignment(Map<String, List<Integer>> partitions, boolean 
     }
 
     /**
-     * Topics that there are no more are left out.
-     *
-     * @param version that the member understands, as its subscription says
+     * Deleted topics are omitted.
+     * @param version the version of the member's subscription, which it therefore supports
      */
     public static byte[] write(PartitionSet partitions, short version, MetadataImage image) {
         Map<String, List<Integer>> byName = new TreeMap<>();

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the pieces that subscriptions and assignments are made of. Clients wrote the bytes, so a
- * length is believed only as far as there are bytes.
+ * Reads the fields of subscriptions and assignments. Clients wrote the bytes, so every length is
+ * checked against the remaining bytes.
  */
 final class EmbeddedBytes {
 
@@ -82,7 +82,7 @@ final class EmbeddedBytes {
         return strings;
     }
 
-    /** By topic, in order. */
+    /** Ordered by topic. */
     Map<String, List<Integer>> partitions() throws MalformedEmbedded {
         int count = bytes.getInt();
         Map<String, List<Integer>> topics = new TreeMap<>();

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer tells its leader when it joins (ConsumerProtocolSubscription 0–3 of Kafka; later
- * versions begin alike):
+ * The subscription that a joining consumer sends to its leader (Kafka's
+ * ConsumerProtocolSubscription 0–3; later versions start with the same fields):
  *
  * <pre>
  * version: int16, topics: [string], userData: bytes or null
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * from 3 (KIP-881): rackId: string or null
  * </pre>
  *
- * @param owned what it reads now; empty for a member that gives everything up before it joins
+ * @param owned its current partitions; empty if it revokes all partitions before it joins
  */
 public record EmbeddedSubscription(
         short version,

@@ -1,6 +1,6 @@
 package io.taffrail.gateway.coordinator.group.embedded;
 
-/** Bytes that are no subscription or assignment of a consumer. */
+/** Bytes that are not a valid consumer subscription or assignment. */
 public final class MalformedEmbedded extends Exception {
 
     private static final long serialVersionUID = 1L;

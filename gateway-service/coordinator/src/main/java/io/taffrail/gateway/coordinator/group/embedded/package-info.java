@@ -1,6 +1,6 @@
 /**
- * What consumers of the classic protocol say to each other through the coordinator: their
- * subscriptions and assignments, as bytes. Values only; any thread.
+ * The subscriptions and assignments that classic consumers exchange through the coordinator, as
+ * bytes. Values only; any thread may use them.
  */
 @NullMarked
 package io.taffrail.gateway.coordinator.group.embedded;

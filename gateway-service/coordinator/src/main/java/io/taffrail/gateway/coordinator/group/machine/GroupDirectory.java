@@ -17,9 +17,9 @@ import io.taffrail.gateway.coordinator.group.Groups;
 import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.offsets.GroupOffsets;
 import io.taffrail.gateway.coordinator.group.share.ShareGroup;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 
-/** Lists the groups of a shard, and forgets them (KIP-229, KIP-518, KIP-848). */
+/** Lists and deletes the groups of a coordinator partition (KIP-229, KIP-518, KIP-848). */
 final class GroupDirectory {
 
     private static final String EMPTY = "Empty";
@@ -62,21 +62,21 @@ final class GroupDirectory {
         Group group = groups.find(groupId);
         if (group == null) {
             turn.refuse(
-                    reply, Rejection.GROUP_ID_NOT_FOUND, "group " + groupId + " does not exist");
+                    reply, ErrorCode.GROUP_ID_NOT_FOUND, "group " + groupId + " does not exist");
             return;
         }
         Membership membership = group.membership();
         if (membership != null && membership.hasMembers()) {
             turn.refuse(
                     reply,
-                    Rejection.NON_EMPTY_GROUP,
+                    ErrorCode.NON_EMPTY_GROUP,
                     "group " + groupId + " has active members: stop them first");
             return;
         }
         if (membership instanceof ShareGroup share && share.hasTopics(turn.image())) {
             turn.refuse(
                     reply,
-                    Rejection.GROUP_SUBSCRIBED_TO_TOPIC,
+                    ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
                     "share group " + groupId + " has progress in topics: delete that first");
             return;
         }

@@ -17,7 +17,7 @@ import io.taffrail.gateway.coordinator.group.share.ShareRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which requests add to the state of a group. Members that only keep working never do. */
+/** Determines which requests add to a group's state. Members in steady operation never do. */
 final class GroupGrowth {
 
     private static final int MEMBER_BYTES = 512;

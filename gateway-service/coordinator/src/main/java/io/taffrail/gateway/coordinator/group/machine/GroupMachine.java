@@ -30,7 +30,7 @@ import io.taffrail.gateway.coordinator.group.share.ShareLimits;
 import io.taffrail.gateway.coordinator.group.share.ShareProtocol;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest;
 import io.taffrail.kernel.config.EffectiveConfigs;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,7 +38,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The groups of one shard: passes each request, timer and entry to the protocol that it is for. */
+/**
+ * The state machine for the groups of one coordinator partition. It dispatches each request, timer
+ * and log entry to its protocol.
+ */
 public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEntry> {
 
     private final Groups groups = new Groups();
@@ -79,10 +82,10 @@ public final class GroupMachine implements ShardMachine<GroupRequest<?>, GroupEn
             case ClassicRequest.Join join when shared != null ->
                     turn.refuse(
                             call.replyTo(join),
-                            shared.mismatch(Rejection.INCONSISTENT_GROUP_PROTOCOL));
+                            shared.mismatch(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             case ConsumerRequest<?> request when shared != null ->
                     turn.refuse(
-                            call.replyTo(request), shared.mismatch(Rejection.GROUP_ID_NOT_FOUND));
+                            call.replyTo(request), shared.mismatch(ErrorCode.GROUP_ID_NOT_FOUND));
             case ClassicRequest<?> request -> {
                 if (consumer.serves(request.groupId())) {
                     consumer.handleClassic(call, request, turn);

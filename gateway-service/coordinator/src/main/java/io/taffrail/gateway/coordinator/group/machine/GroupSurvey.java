@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the groups of a shard have committed and read, and how often they rebalance: for metrics and
- * the dashboard, so no log is asked.
+ * Reports the committed offsets, assignments and rebalances of a coordinator partition's groups. It
+ * serves metrics and the dashboard, so it does not query any log.
  */
 final class GroupSurvey {
 

@@ -1,6 +1,6 @@
 /**
- * The machine that hands each request, timer and entry of a shard to the protocol or table that it
- * is for. Owned by the shard's loop.
+ * The state machine that dispatches each request, timer and log entry of a coordinator partition to
+ * its protocol or table. Owned by the partition's loop.
  */
 @NullMarked
 package io.taffrail.gateway.coordinator.group.machine;

@@ -8,14 +8,14 @@ import io.taffrail.gateway.coordinator.group.Membership;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What must be right about a commit, whether a transaction makes it or not. */
+/** Validates transactional and non-transactional offset commits. */
 final class CommitChecks {
 
     private static final int NO_GENERATION = -1;
@@ -28,7 +28,7 @@ final class CommitChecks {
         this.settings = settings;
     }
 
-    /** Why none of it may be taken, or null. */
+    /** Returns a rejection for the whole commit, or null. */
     @Nullable Rejected judge(Commit commit, boolean isTransactional) {
         Group group = groups.find(commit.groupId());
         Membership membership = group == null ? null : group.membership();
@@ -44,7 +44,7 @@ final class CommitChecks {
                         commit.whenUnknown(),
                         "group " + commit.groupId() + " does not exist: join it")
                 : new Rejected(
-                        Rejection.UNKNOWN_MEMBER_ID,
+                        ErrorCode.UNKNOWN_MEMBER_ID,
                         "group "
                                 + commit.groupId()
                                 + " has no member "
@@ -66,7 +66,10 @@ final class CommitChecks {
                         offset.partition().partition());
     }
 
-    /** TxnOffsetCommit has no topic ids, so the offset may be of an earlier topic of that name. */
+    /**
+     * TxnOffsetCommit has no topic ids, so the offset may belong to an earlier topic with that
+     * name.
+     */
     @Nullable Rejected judgeTopics(Commit commit, MetadataImage image) {
         Group group = groups.find(commit.groupId());
         Membership membership = group == null ? null : group.membership();
@@ -77,7 +80,7 @@ final class CommitChecks {
                     && membership.mayMeanDeletedTopic(
                             commit.memberId(), topicId, offset.partition().partition(), image)) {
                 return new Rejected(
-                        Rejection.ILLEGAL_GENERATION,
+                        ErrorCode.ILLEGAL_GENERATION,
                         offset.partition()
                                 + " is not assigned to member "
                                 + commit.memberId()
@@ -97,7 +100,7 @@ final class CommitChecks {
         return fits
                 ? null
                 : new Rejected(
-                        Rejection.OFFSET_METADATA_TOO_LARGE,
+                        ErrorCode.OFFSET_METADATA_TOO_LARGE,
                         "the metadata of "
                                 + offset.partition()
                                 + " exceeds offset.metadata.max.bytes "
@@ -105,7 +108,7 @@ final class CommitChecks {
                                 + ": shorten it");
     }
 
-    /** What is kept of an offset that may be taken. */
+    /** The stored form of a valid offset. */
     CommittedOffset committed(Commit commit, Offset offset, long nowMs) {
         return new CommittedOffset(
                 offset.offset(),

@@ -21,7 +21,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Who may commit, read and forget a group's offsets (KIP-211, KIP-447, KIP-496, KIP-848). */
+/**
+ * Handles requests that commit, fetch and delete a group's offsets (KIP-211, KIP-447, KIP-496,
+ * KIP-848).
+ */
 public final class GroupOffsets {
 
     private final Groups groups;
@@ -133,7 +136,7 @@ public final class GroupOffsets {
         if (group == null) {
             turn.refuse(
                     reply,
-                    Rejection.GROUP_ID_NOT_FOUND,
+                    ErrorCode.GROUP_ID_NOT_FOUND,
                     "group " + delete.groupId() + " does not exist");
             return;
         }
@@ -145,7 +148,7 @@ public final class GroupOffsets {
         if (isOpaque) {
             turn.refuse(
                     reply,
-                    Rejection.NON_EMPTY_GROUP,
+                    ErrorCode.NON_EMPTY_GROUP,
                     "group "
                             + delete.groupId()
                             + " has active members whose subscriptions are unknown");
@@ -167,7 +170,7 @@ public final class GroupOffsets {
 
     private static Rejected subscribed(String groupId, String topic) {
         return new Rejected(
-                Rejection.GROUP_SUBSCRIBED_TO_TOPIC,
+                ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
                 "members of group "
                         + groupId
                         + " are subscribed to "
@@ -175,7 +178,7 @@ public final class GroupOffsets {
                         + ": stop them first");
     }
 
-    /** Forgets all of a group's offsets. */
+    /** Deletes all of a group's offsets. */
     public void erase(Group group, Turn<GroupEntry> turn) {
         transactional.erase(group.id(), turn);
         partitions(group, _ -> true)

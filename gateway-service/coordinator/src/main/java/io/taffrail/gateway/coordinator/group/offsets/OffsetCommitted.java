@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group's offset in one partition.
- *
- * @param value null when it is forgotten
+ * @param value null if it is deleted
  */
 public record OffsetCommitted(
         String groupId, TopicPartition partition, @Nullable CommittedOffset value)

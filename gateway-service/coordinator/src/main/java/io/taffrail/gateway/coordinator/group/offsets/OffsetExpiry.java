@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forgets offsets without use: of topics that are gone, and of groups that have been without
- * members for {@code offsets.retention.minutes} (KIP-211). A group with members keeps those of the
- * topics that it reads, however old.
+ * Deletes unused offsets: those of deleted topics, and those of groups that have been empty for
+ * {@code offsets.retention.minutes} (KIP-211). A group with members keeps the offsets of its
+ * subscribed topics, however old.
  */
 public final class OffsetExpiry {
 
@@ -90,7 +90,8 @@ public final class OffsetExpiry {
     }
 
     /**
-     * A topic that is gone takes its offsets along: the next one of the name begins without any.
+     * Deletes the offsets of a deleted topic, so that a new topic with that name starts without
+     * any.
      */
     public void onMetadata(MetadataImage before, Turn<GroupEntry> turn) {
         MetadataImage after = turn.image();

@@ -4,21 +4,20 @@ import io.taffrail.gateway.coordinator.group.CommittedOffset;
 import io.taffrail.gateway.coordinator.group.GroupRequest;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What can be asked of a group's offsets. */
+/** A request about a group's offsets. */
 public sealed interface OffsetRequest<R> extends GroupRequest<R> {
 
     /**
-     * Commits. Answered in the order of the offsets, with null where one was taken.
-     *
+     * Commits offsets. The results are in the order of the offsets, with null for success.
      * @param memberId empty for a client that is not a member
      * @param generation the generation or member epoch; negative for a client that is not a member
-     * @param retentionMs how long the client wants them kept (versions up to 4), or -1
-     * @param whenUnknown the refusal for a member of a group that does not exist
+     * @param retentionMs the retention that the client requests (versions up to 4), or -1
+     * @param whenUnknown the error for a member of a group that does not exist
      */
     record Commit(
             String groupId,
@@ -26,20 +25,20 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
             @Nullable String instanceId,
             int generation,
             long retentionMs,
-            Rejection whenUnknown,
+            ErrorCode whenUnknown,
             List<Offset> offsets)
             implements OffsetRequest<Results> {}
 
     /**
-     * Says that offsets are about to be committed by a transaction, before its coordinator is asked
-     * whether it is open.
+     * Announces a transactional commit, before the transaction coordinator verifies that the
+     * transaction is open.
      */
     record Announce(String groupId, long producerId) implements OffsetRequest<Announced> {}
 
     /** Compared by identity, so that it matches nothing after the partition is reloaded. */
     final class Announced {}
 
-    /** Commits as a part of a transaction, whose coordinator knows of it. */
+    /** Commits offsets as part of a transaction that its coordinator has verified. */
     record CommitInTransaction(
             Commit commit,
             long producerId,
@@ -54,9 +53,8 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
     }
 
     /**
-     * A producer's transaction has ended, for all groups of the shard.
-     *
-     * @param isEpochBumped whether the epoch is newer than all that the transaction committed
+     * A producer's transaction has ended, for all groups of the coordinator partition.
+     * @param isEpochBumped whether the epoch is higher than that of all commits in the transaction
      */
     record EndTransaction(
             long producerId,
@@ -71,10 +69,10 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
         }
     }
 
-    /** One for each partition that was asked about, in that order: null for success. */
+    /** One result for each requested partition, in request order: null for success. */
     record Results(List<@Nullable Rejected> refusals) {}
 
-    /** One position to commit; {@code metadata} is null where the client said none. */
+    /** One position to commit. {@code metadata} is null if the client sent none. */
     record Offset(
             TopicPartition partition,
             @Nullable UUID topicId,
@@ -83,11 +81,10 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
             @Nullable String metadata) {}
 
     /**
-     * Asks what was committed.
-     *
-     * @param memberId null where the client did not say who it is
-     * @param memberEpoch negative where it did not say
-     * @param partitions null for all that there is
+     * Fetches committed offsets.
+     * @param memberId null if the client sent none
+     * @param memberEpoch negative if the client sent none
+     * @param partitions null for all
      */
     record Fetch(
             String groupId,
@@ -97,13 +94,15 @@ public sealed interface OffsetRequest<R> extends GroupRequest<R> {
             implements OffsetRequest<List<Found>> {}
 
     /**
-     * What was committed for a partition, or null when nothing was.
-     *
+     * The committed offset of a partition, or null if there is none.
      * @param isOpen whether an open transaction may change it (KIP-447)
      */
     record Found(TopicPartition partition, @Nullable CommittedOffset offset, boolean isOpen) {}
 
-    /** Forgets offsets (KIP-496). Answered in the order of the partitions, null for success. */
+    /**
+     * Deletes offsets (KIP-496). The results are in the order of the partitions, with null for
+     * success.
+     */
     record Delete(String groupId, List<TopicPartition> partitions)
             implements OffsetRequest<Results> {}
 }

@@ -1,4 +1,4 @@
 package io.taffrail.gateway.coordinator.group.offsets;
 
-/** It is time to look for offsets without use. */
+/** Triggers the periodic check for expired offsets. */
 public record OffsetTimer() {}

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The offsets of open transactions in one shard, in the order in which they came: of several
- * commits for a partition the last one counts, whichever of their transactions ends first.
+ * The offsets of open transactions in one coordinator partition, in arrival order. Of several
+ * commits for a partition, the last one wins, whichever of their transactions ends first.
  */
 final class OpenOffsets {
 
     private final Map<Long, Map<Place, OpenOffset>> byProducer = new HashMap<>();
     private final Map<Place, List<Long>> producers = new HashMap<>();
 
-    /** What an offset is committed for. */
+    /** The group and partition of an offset. */
     record Place(String groupId, TopicPartition partition) {}
 
     void put(OffsetOpened entry) {
@@ -52,17 +52,17 @@ final class OpenOffsets {
         return producers.containsKey(place);
     }
 
-    /** The producers with an open offset there, the first to come first. */
+    /** The producers with an open offset for that key, in arrival order. */
     List<Long> producersOf(Place place) {
         return List.copyOf(producers.getOrDefault(place, List.of()));
     }
 
-    /** What the producer has open, in the order in which it came. */
+    /** The producer's open offsets, in arrival order. */
     Map<Place, OpenOffset> of(long producerId) {
         return new LinkedHashMap<>(byProducer.getOrDefault(producerId, Map.of()));
     }
 
-    /** The places of a group with an open offset. */
+    /** The group's keys that have an open offset. */
     List<Place> placesOf(String groupId) {
         return producers.keySet().stream()
                 .filter(place -> place.groupId().equals(groupId))

@@ -13,7 +13,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.coordinator.group.offsets.OpenOffsets.Place;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,12 +23,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offsets that are committed by transactions (KIP-447, KIP-890, KIP-1251): they wait under a key of
- * their own for the end of the transaction.
+ * Offsets that transactions commit (KIP-447, KIP-890, KIP-1251). They are stored under a separate
+ * key until the transaction ends.
  *
- * <p>Whether the shard belongs to the transaction, its coordinator says, which takes a while. So a
- * commit is announced before that is asked, and is refused when an end of the producer's
- * transaction came in between: nothing would end it again.
+ * <p>The transaction coordinator verifies that this coordinator partition belongs to the
+ * transaction, which takes time. A commit is therefore announced before the verification, and
+ * rejected if the producer's transaction ended in between, because nothing would end it again.
  */
 final class TransactionalOffsets {
 
@@ -46,7 +46,7 @@ final class TransactionalOffsets {
 
     void announce(Announce request, Reply<Announced> reply, Turn<GroupEntry> turn) {
         long now = turn.nowMs();
-        // Of those whose sender never came back.
+        // Removes announcements whose commit never arrived.
         announced.values().removeIf(each -> now - each.sinceMs() > ANNOUNCED_MS);
         var token = new Announced();
         announced.put(token, new Announcement(request.producerId(), now));
@@ -57,7 +57,7 @@ final class TransactionalOffsets {
         if (announced.remove(request.announcement()) == null) {
             turn.refuse(
                     reply,
-                    Rejection.CONCURRENT_TRANSACTIONS,
+                    ErrorCode.CONCURRENT_TRANSACTIONS,
                     "a transaction of producer %d completed in the meantime: retry with its coordinator"
                             .formatted(request.producerId()));
             return;
@@ -106,7 +106,7 @@ final class TransactionalOffsets {
         turn.grant(reply, new Results(List.of()));
     }
 
-    /** A late word of one transaction must not end the next. */
+    /** A late marker of one transaction must not end the next. */
     private static boolean isEnded(OpenOffset offset, EndTransaction end) {
         return end.isEpochBumped()
                 ? offset.producerEpoch() < end.producerEpoch()
@@ -133,7 +133,7 @@ final class TransactionalOffsets {
         }
     }
 
-    /** A commit that is part of no transaction counts more than those that came before it. */
+    /** A non-transactional commit supersedes earlier transactional commits that are still open. */
     void overtake(String groupId, TopicPartition partition, Turn<GroupEntry> turn) {
         var place = new Place(groupId, partition);
         open.producersOf(place).forEach(producer -> turn.write(close(place, producer)));
@@ -143,7 +143,7 @@ final class TransactionalOffsets {
         return new OffsetOpened(place.groupId(), producerId, place.partition(), null);
     }
 
-    /** Forgets what transactions have open for the group. */
+    /** Deletes the group's offsets in open transactions. */
     void erase(String groupId, Turn<GroupEntry> turn) {
         for (Place place : open.placesOf(groupId)) {
             open.producersOf(place).forEach(producer -> turn.write(close(place, producer)));

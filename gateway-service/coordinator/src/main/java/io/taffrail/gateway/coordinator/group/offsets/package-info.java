@@ -1,4 +1,4 @@
-/** The offsets that groups commit: the same for every protocol of membership. */
+/** The committed offsets of groups, which work the same for every membership protocol. */
 @NullMarked
 package io.taffrail.gateway.coordinator.group.offsets;
 

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What the log stores of a share group. An entry without a value deletes its key. */
+/** A log entry of a share group. An entry without a value deletes its key. */
 public sealed interface ShareEntry extends GroupEntry {
 
     record Epoch(String groupId, @Nullable Integer epoch) implements ShareEntry {}

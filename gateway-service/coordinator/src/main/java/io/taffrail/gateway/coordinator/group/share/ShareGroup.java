@@ -9,7 +9,7 @@ import io.taffrail.gateway.coordinator.group.share.ShareEntry.Member;
 import io.taffrail.gateway.coordinator.group.share.ShareEntry.Topic;
 import io.taffrail.gateway.link.TopicPartition;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +29,8 @@ public final class ShareGroup implements Membership {
         this.id = id;
     }
 
-    /** The error for a request of another kind of group. */
-    public Rejected mismatch(Rejection reason) {
+    /** The error for a request that expects another type of group. */
+    public Rejected mismatch(ErrorCode reason) {
         return new Rejected(
                 reason,
                 "group " + id + " is a share group: use a share consumer or another group id");
@@ -89,7 +89,7 @@ public final class ShareGroup implements Membership {
     @Override
     public Rejected judgeCommit(
             String memberId, @Nullable String instanceId, int generation, boolean isTransactional) {
-        return mismatch(Rejection.GROUP_ID_NOT_FOUND);
+        return mismatch(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Override

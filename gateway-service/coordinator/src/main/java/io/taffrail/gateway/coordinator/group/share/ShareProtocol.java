@@ -12,7 +12,7 @@ import io.taffrail.gateway.coordinator.group.share.ShareRequest.Beat;
 import io.taffrail.gateway.coordinator.group.share.ShareRequest.Description;
 import io.taffrail.gateway.link.Answer;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataImage;
 import io.taffrail.kernel.metadata.QueueStateTopic;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ public final class ShareProtocol {
     private static final int JOIN = 0;
     private static final int LEAVE = -1;
 
-    /** The timer that removes a silent member. */
+    /** The timer that removes a member whose session has expired. */
     public record SessionEnds(String groupId, String memberId) {}
 
     private final Groups groups;
@@ -77,14 +77,14 @@ public final class ShareProtocol {
         }
     }
 
-    /** Why there can be no share group of that name, or null. */
+    /** Returns a rejection if a share group with that id cannot exist, or else null. */
     private @Nullable Rejected objection(String groupId, Turn<GroupEntry> turn) {
         if (groupId.isEmpty()) {
-            return new Rejected(Rejection.INVALID_GROUP_ID, "the group id is empty: set group.id");
+            return new Rejected(ErrorCode.INVALID_GROUP_ID, "the group id is empty: set group.id");
         }
         return groups.find(groupId) != null && find(groupId) == null
                 ? new Rejected(
-                        Rejection.GROUP_ID_NOT_FOUND,
+                        ErrorCode.GROUP_ID_NOT_FOUND,
                         "group "
                                 + groupId
                                 + " is a consumer group, not a share group: use another group id")
@@ -99,14 +99,14 @@ public final class ShareProtocol {
         }
         return group == null
                 ? Answer.refused(
-                        Rejection.GROUP_ID_NOT_FOUND, "share group " + groupId + " does not exist")
+                        ErrorCode.GROUP_ID_NOT_FOUND, "share group " + groupId + " does not exist")
                 : Answer.of(group);
     }
 
     private static Answer<ShareGroup> empty(ShareGroup group) {
         return group.hasMembers()
                 ? Answer.refused(
-                        Rejection.NON_EMPTY_GROUP,
+                        ErrorCode.NON_EMPTY_GROUP,
                         "group " + group.id + " has active members: stop them first")
                 : Answer.of(group);
     }
@@ -221,27 +221,27 @@ public final class ShareProtocol {
                 || beat.memberEpoch() < LEAVE
                 || (isJoin && (beat.topicNames() == null || beat.topicNames().isEmpty()))) {
             return new Rejected(
-                    Rejection.INVALID_REQUEST,
+                    ErrorCode.INVALID_REQUEST,
                     "the heartbeat is invalid: send a member id, an epoch of at least -1, and topics when joining");
         }
         if (isJoin) {
             return group == null || member != null || group.memberCount() < allowed.maxSize()
                     ? null
                     : new Rejected(
-                            Rejection.GROUP_MAX_SIZE_REACHED,
+                            ErrorCode.GROUP_MAX_SIZE_REACHED,
                             "group %s has %d members, the limit of group.share.max.size: increase it"
                                     .formatted(group.id, group.memberCount()));
         }
         if (group == null || member == null) {
             return new Rejected(
-                    Rejection.UNKNOWN_MEMBER_ID,
+                    ErrorCode.UNKNOWN_MEMBER_ID,
                     "group %s has no member %s: join again"
                             .formatted(beat.groupId(), beat.memberId()));
         }
         return beat.memberEpoch() <= group.epoch
                 ? null
                 : new Rejected(
-                        Rejection.FENCED_MEMBER_EPOCH,
+                        ErrorCode.FENCED_MEMBER_EPOCH,
                         "member epoch %d is above the group epoch %d: join again"
                                 .formatted(beat.memberEpoch(), group.epoch));
     }

@@ -38,6 +38,9 @@ public sealed interface ShareRequest<R> extends GroupRequest<R> {
     record Register(String groupId, List<Topic> topics, boolean mustBeEmpty)
             implements ShareRequest<Description> {}
 
-    /** Removes topics from a group without members. Without topics, it only checks that. */
+    /**
+     * Removes topics from a group without members. With no topics, it only checks that the group is
+     * empty.
+     */
     record Forget(String groupId, Set<UUID> topicIds) implements ShareRequest<Description> {}
 }

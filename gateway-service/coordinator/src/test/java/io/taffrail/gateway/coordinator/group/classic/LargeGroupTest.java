@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.coordinator.Rehearsal;
 import io.taffrail.gateway.coordinator.Rehearsal.Asked;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class LargeGroupTest {
         int writtenBefore = stage.log().size();
         stage.takeNone(entry -> entry instanceof ClassicGroupWritten);
 
-        assertThat(sync(member).refusal()).isEqualTo(Rejection.UNKNOWN_SERVER_ERROR);
+        assertThat(sync(member).refusal()).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
 
         assertThat(stage.log()).hasSize(writtenBefore);
     }

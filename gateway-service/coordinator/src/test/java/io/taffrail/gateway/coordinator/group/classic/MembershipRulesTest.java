@@ -13,7 +13,7 @@ import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Written
 import io.taffrail.gateway.coordinator.group.machine.GroupMachine;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest;
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -30,16 +30,16 @@ class MembershipRulesTest {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
         String member = transcript.client("b").memberId;
         assertThat(commit(member, 1)).isNull();
-        assertThat(commit(member, 0)).isEqualTo(Rejection.ILLEGAL_GENERATION);
-        assertThat(commit("somebody", 1)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
-        assertThat(commit("", 1)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
-        assertThat(commit(member, -1)).isEqualTo(Rejection.ILLEGAL_GENERATION);
+        assertThat(commit(member, 0)).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
+        assertThat(commit("somebody", 1)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(commit("", 1)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(commit(member, -1)).isEqualTo(ErrorCode.ILLEGAL_GENERATION);
     }
 
     @Test
     void whoIsNoMemberCommitsOnlyWhereThereAreNone() {
         transcript.plays(EagerRebalanceTest.TWO_MEMBERS);
-        assertThat(commit("", -1)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(commit("", -1)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(reason(transcript.group().judgeCommit("", null, -1, true))).isNull();
         transcript.plays(
                 """
@@ -49,7 +49,7 @@ class MembershipRulesTest {
                 b: b left
                 """);
         assertThat(commit("", -1)).isNull();
-        assertThat(commit("", 2)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(commit("", 2)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -69,7 +69,7 @@ class MembershipRulesTest {
                 a: a1 in generation 2 by range, led by a1 of a1=range:a b1=range:b
                 b: b1 in generation 2 by range, led by a1
                 """);
-        assertThat(commit(member, 2)).isEqualTo(Rejection.REBALANCE_IN_PROGRESS);
+        assertThat(commit(member, 2)).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
         assertThat(reason(transcript.group().judgeCommit(member, null, 2, true))).isNull();
     }
 
@@ -91,9 +91,9 @@ class MembershipRulesTest {
                 a: a2 in generation 1 by range, led by a1
                 """);
         assertThat(reason(transcript.group().judgeCommit(old, "a", 1, false)))
-                .isEqualTo(Rejection.FENCED_INSTANCE_ID);
+                .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         assertThat(reason(transcript.group().judgeCommit(old, "b", 1, false)))
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -179,18 +179,18 @@ class MembershipRulesTest {
         stage.advance(9_000);
         stage.ask(
                         new OffsetRequest.Commit(
-                                "g", member, null, 1, -1, Rejection.ILLEGAL_GENERATION, List.of()))
+                                "g", member, null, 1, -1, ErrorCode.ILLEGAL_GENERATION, List.of()))
                 .value();
         stage.advance(9_000);
         assertThat(stage.ask(new ClassicRequest.Heartbeat("g", member, null, 1)).value())
                 .isEqualTo(ClassicHeartbeatAnswer.AND_WELL);
     }
 
-    private @Nullable Rejection commit(String memberId, int generation) {
+    private @Nullable ErrorCode commit(String memberId, int generation) {
         return reason(transcript.group().judgeCommit(memberId, null, generation, false));
     }
 
-    private static @Nullable Rejection reason(@Nullable Rejected rejected) {
+    private static @Nullable ErrorCode reason(@Nullable Rejected rejected) {
         return rejected == null ? null : rejected.reason();
     }
 

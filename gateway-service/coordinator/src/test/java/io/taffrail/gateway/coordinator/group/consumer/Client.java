@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import io.taffrail.gateway.coordinator.Rehearsal.Asked;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -69,12 +69,12 @@ final class Client {
         return this;
     }
 
-    Rejection refusedJoin(String... names) {
+    ErrorCode refusedJoin(String... names) {
         topics = List.of(names);
         return joining().refusal();
     }
 
-    Rejection refusedRegex(String expression) {
+    ErrorCode refusedRegex(String expression) {
         regex = expression;
         return joining().refusal();
     }
@@ -101,11 +101,11 @@ final class Client {
         return answer;
     }
 
-    Rejection refusedBeat() {
+    ErrorCode refusedBeat() {
         return stage.ask(heartbeat(epoch, null, null, owned)).refusal();
     }
 
-    Rejection refusedBeat(int saidEpoch, @Nullable PartitionSet saidOwned) {
+    ErrorCode refusedBeat(int saidEpoch, @Nullable PartitionSet saidOwned) {
         return stage.ask(heartbeat(saidEpoch, null, null, saidOwned)).refusal();
     }
 

@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.group.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.kernel.fault.Rejected;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +17,11 @@ class CommitRulesTest {
         stage.client("m1").join("a");
 
         assertThat(commit("m1", 2)).isNull();
-        assertThat(commit("m1", 1)).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
-        assertThat(commit("m1", 3)).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
-        assertThat(commit("m1", -1)).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
-        assertThat(commit("zz", 2)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
-        assertThat(commit("", -1)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(commit("m1", 1)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("m1", 3)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("m1", -1)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(commit("zz", 2)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(commit("", -1)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -29,7 +29,7 @@ class CommitRulesTest {
         stage.client("m1").join("a").leave();
 
         assertThat(commit("", -1)).isNull();
-        assertThat(commit("m1", 2)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(commit("m1", 2)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -37,7 +37,7 @@ class CommitRulesTest {
         stage.client("m1").join("a");
 
         assertThat(reason(stage.group().judgeCommit("m1", null, 1, true)))
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(stage.group().judgeCommit("", null, -1, true)).isNull();
     }
 
@@ -47,10 +47,10 @@ class CommitRulesTest {
 
         assertThat(fetch("m1", 2)).isNull();
         assertThat(fetch(null, -1)).isNull();
-        assertThat(fetch("m1", 1)).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
-        assertThat(fetch("m1", -1)).isEqualTo(Rejection.STALE_MEMBER_EPOCH);
-        assertThat(fetch("", -1)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
-        assertThat(fetch("zz", 3)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(fetch("m1", 1)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(fetch("m1", -1)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
+        assertThat(fetch("", -1)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
+        assertThat(fetch("zz", 3)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -67,15 +67,15 @@ class CommitRulesTest {
         assertThat(stage.group().hasHeldSince("m2", 2, stage.id("a"), 5)).isFalse();
     }
 
-    private @Nullable Rejection commit(String memberId, int epoch) {
+    private @Nullable ErrorCode commit(String memberId, int epoch) {
         return reason(stage.group().judgeCommit(memberId, null, epoch, false));
     }
 
-    private @Nullable Rejection fetch(@Nullable String memberId, int epoch) {
+    private @Nullable ErrorCode fetch(@Nullable String memberId, int epoch) {
         return reason(stage.group().judgeFetch(memberId, epoch));
     }
 
-    private static @Nullable Rejection reason(@Nullable Rejected rejected) {
+    private static @Nullable ErrorCode reason(@Nullable Rejected rejected) {
         return rejected == null ? null : rejected.reason();
     }
 }

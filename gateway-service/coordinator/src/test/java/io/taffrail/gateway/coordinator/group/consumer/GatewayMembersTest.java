@@ -3,7 +3,7 @@ package io.taffrail.gateway.coordinator.group.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.taffrail.gateway.link.GatewayLife;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class GatewayMembersTest {
         stage.fence(first);
 
         assertThat(stage.group().epoch()).isEqualTo(epoch + 1);
-        assertThat(ending.refusedBeat()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(ending.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         staying.beat();
         assertThat(stage.named(staying.owned())).isEqualTo("a[0,1,2,3,4,5]");
     }
@@ -69,7 +69,7 @@ class GatewayMembersTest {
 
         Client late = stage.client("late").from(first.clientId());
 
-        assertThat(late.refusedJoin("a")).isEqualTo(Rejection.COORDINATOR_NOT_AVAILABLE);
+        assertThat(late.refusedJoin("a")).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         assertThat(stage.hasGroup()).isFalse();
     }
 
@@ -77,7 +77,7 @@ class GatewayMembersTest {
     void aGatewayThatWasFencedByMistakeBringsItsStreamsBack() {
         Client stream = stage.client("s1").from(first.clientId()).join("a");
         stage.fence(first);
-        assertThat(stream.refusedBeat()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(stream.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
 
         stage.unfence(first);
         stream.join("a");

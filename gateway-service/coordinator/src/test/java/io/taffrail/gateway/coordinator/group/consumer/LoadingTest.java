@@ -6,7 +6,7 @@ import io.taffrail.gateway.coordinator.api.GroupLogProbe;
 import io.taffrail.gateway.coordinator.group.GroupEntry;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.Groups;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ class LoadingTest {
         stage.shard.reload();
         stage.shard.advance(45_000);
 
-        assertThat(member.refusedBeat()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(member.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -70,7 +70,7 @@ class LoadingTest {
         stage.shard.reload();
         stage.shard.advance(10_000);
 
-        assertThat(first.refusedBeat()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(first.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test

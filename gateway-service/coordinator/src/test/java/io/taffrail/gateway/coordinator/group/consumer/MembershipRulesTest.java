@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.taffrail.gateway.coordinator.group.GroupSettings;
 import io.taffrail.gateway.coordinator.group.assign.Assignor;
 import io.taffrail.gateway.coordinator.group.assign.PartitionSet;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class MembershipRulesTest {
 
     @Test
     void onlyAJoinMakesAGroup() {
-        assertThat(stage.client("m1").refusedBeat(5, null)).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(stage.client("m1").refusedBeat(5, null)).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(stage.hasGroup()).isFalse();
     }
 
@@ -24,15 +24,15 @@ class MembershipRulesTest {
     void aMemberThatNobodyKnowsIsSentAway() {
         stage.client("m1").join("a");
 
-        assertThat(stage.client("m2").refusedBeat(2, null)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(stage.client("m2").refusedBeat(2, null)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
     void anEpochThatWasNeverGivenIsFenced() {
         Client member = stage.client("m1").join("a");
 
-        assertThat(member.refusedBeat(3, null)).isEqualTo(Rejection.FENCED_MEMBER_EPOCH);
-        assertThat(member.refusedBeat(1, null)).isEqualTo(Rejection.FENCED_MEMBER_EPOCH);
+        assertThat(member.refusedBeat(3, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
+        assertThat(member.refusedBeat(1, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
     }
 
     @Test
@@ -45,9 +45,9 @@ class MembershipRulesTest {
 
         // The answer with epoch 3 was lost.
         assertThat(first.beat(2, stage.of("a", 0, 1)).memberEpoch()).isEqualTo(3);
-        assertThat(first.refusedBeat(2, null)).isEqualTo(Rejection.FENCED_MEMBER_EPOCH);
+        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
         assertThat(first.refusedBeat(2, stage.of("a", 0, 5)))
-                .isEqualTo(Rejection.FENCED_MEMBER_EPOCH);
+                .isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
     }
 
     @Test
@@ -121,7 +121,7 @@ class MembershipRulesTest {
         second.beat();
         stage.shard.advance(15_000);
 
-        assertThat(first.refusedBeat()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(first.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         second.beat();
         assertThat(second.owned().size()).isEqualTo(6);
     }
@@ -145,7 +145,7 @@ class MembershipRulesTest {
         Client first = small.client("m1").join("a");
         small.client("m2").named("i2").join("a").leaveForAWhile();
 
-        assertThat(small.client("m3").refusedJoin("a")).isEqualTo(Rejection.GROUP_MAX_SIZE_REACHED);
+        assertThat(small.client("m3").refusedJoin("a")).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
         first.join("a");
         small.client("m2b").named("i2").join("a");
     }
@@ -176,7 +176,7 @@ class MembershipRulesTest {
         stage.client("m3").voting("range").join("a");
         assertThat(stage.describe().assignor()).isEqualTo("range");
         assertThat(stage.client("m4").voting("foo").refusedJoin("a"))
-                .isEqualTo(Rejection.UNSUPPORTED_ASSIGNOR);
+                .isEqualTo(ErrorCode.UNSUPPORTED_ASSIGNOR);
     }
 
     @Test
@@ -226,7 +226,7 @@ class MembershipRulesTest {
     private static void refuses(Heartbeat heartbeat, String why) {
         assertThat(HeartbeatChecks.objection(heartbeat, Assignor.ALL))
                 .satisfies(rejected -> {
-                    assertThat(rejected.reason()).isEqualTo(Rejection.INVALID_REQUEST);
+                    assertThat(rejected.reason()).isEqualTo(ErrorCode.INVALID_REQUEST);
                     assertThat(rejected.message()).isEqualTo(why);
                 });
     }

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 /** Whole rebalances, line by line; the first as a stock Kafka 4.3.1 goes through it. */
@@ -57,7 +57,7 @@ class RebalanceTranscriptTest {
         shows("Assigning 4: m2@3 UNRELEASED_PARTITIONS nothing");
         second.beat();
         shows("Stable 4: m2@4 STABLE a[0,1,2,3,4,5]");
-        assertThat(first.refusedBeat(2, null)).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     private static Heartbeat heartbeatOf(String memberId, int epoch) {
@@ -159,7 +159,7 @@ class RebalanceTranscriptTest {
         only.leave();
 
         shows("Empty 3: ");
-        assertThat(only.refusedBeat()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(only.refusedBeat()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         stage.client("m2").join("a");
         shows("Stable 4: m2@4 STABLE a[0,1,2,3,4,5]");
     }

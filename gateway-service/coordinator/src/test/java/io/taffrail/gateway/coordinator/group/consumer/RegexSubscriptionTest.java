@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.RegexResolved;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,7 +105,7 @@ class RegexSubscriptionTest {
             })
     void whatRe2DoesNotTakeIsRefused(String regex) {
         assertThat(stage.client("m1").refusedRegex(regex))
-                .isEqualTo(Rejection.INVALID_REGULAR_EXPRESSION);
+                .isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION);
         assertThat(stage.hasGroup()).isFalse();
     }
 

@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 class StaticMembersTest {
@@ -19,7 +19,7 @@ class StaticMembersTest {
 
         assertThat(stage.line()).isEqualTo("Stable 2: s1b@2 STABLE a[0,1,2,3,4,5]");
         assertThat(again.owned().size()).isEqualTo(6);
-        assertThat(first.refusedBeat(2, null)).isEqualTo(Rejection.FENCED_INSTANCE_ID);
+        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
     }
 
     @Test
@@ -27,13 +27,13 @@ class StaticMembersTest {
         Client owner = stage.client("s1").named("i1").join("a");
 
         assertThat(stage.client("s9").named("i1").refusedJoin("a"))
-                .isEqualTo(Rejection.UNRELEASED_INSTANCE_ID);
+                .isEqualTo(ErrorCode.UNRELEASED_INSTANCE_ID);
         // The response to its first join may have been lost.
         stage.client("s1").named("i1").join("a");
         assertThat(stage.client("s9").named("i1").refusedBeat(2, null))
-                .isEqualTo(Rejection.FENCED_INSTANCE_ID);
+                .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         assertThat(stage.client("s9").named("i7").refusedBeat(2, null))
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         owner.beat();
     }
 
@@ -42,7 +42,7 @@ class StaticMembersTest {
         Client first = stage.client("s1").named("i1").join("a");
         first.leaveForAWhile();
 
-        assertThat(first.refusedBeat(2, null)).isEqualTo(Rejection.FENCED_MEMBER_EPOCH);
+        assertThat(first.refusedBeat(2, null)).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
         first.join("a");
         assertThat(first.epoch()).isEqualTo(2);
     }

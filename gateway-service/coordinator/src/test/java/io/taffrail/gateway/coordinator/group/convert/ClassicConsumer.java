@@ -14,7 +14,7 @@ import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
 import io.taffrail.gateway.coordinator.group.classic.SyncAnswer;
 import io.taffrail.gateway.link.Answer;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ final class ClassicConsumer {
     @Nullable Asked<JoinAnswer> joining;
     private @Nullable Asked<SyncAnswer> syncing;
     private boolean hasStarted;
-    final List<Rejection> refusals = new ArrayList<>();
+    final List<ErrorCode> refusals = new ArrayList<>();
 
     ClassicConsumer(MixedGroup group, String name, boolean isCooperative) {
         this.group = group;
@@ -184,7 +184,7 @@ final class ClassicConsumer {
             onGiven.run();
             return;
         }
-        Rejection refusal = asked.refusal();
+        ErrorCode refusal = asked.refusal();
         refusals.add(refusal);
         switch (refusal) {
             case REBALANCE_IN_PROGRESS -> rejoin();

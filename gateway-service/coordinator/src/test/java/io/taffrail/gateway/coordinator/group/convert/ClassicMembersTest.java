@@ -13,7 +13,7 @@ import io.taffrail.gateway.coordinator.group.classic.JoinAnswer.Joined;
 import io.taffrail.gateway.coordinator.group.classic.LeavingMember;
 import io.taffrail.gateway.coordinator.group.classic.OfferedProtocol;
 import io.taffrail.gateway.coordinator.group.classic.OpaqueBytes;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -53,11 +53,11 @@ class ClassicMembersTest {
         OpaqueBytes metadata = usual.protocols().getFirst().metadata();
 
         assertThat(group.ask(offering("consumer", "sticky", metadata)).refusal())
-                .isEqualTo(Rejection.INCONSISTENT_GROUP_PROTOCOL);
+                .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         assertThat(group.ask(offering("connect", "range", metadata)).refusal())
-                .isEqualTo(Rejection.INCONSISTENT_GROUP_PROTOCOL);
+                .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         assertThat(group.ask(offering("consumer", "range", OpaqueBytes.EMPTY)).refusal())
-                .isEqualTo(Rejection.INCONSISTENT_GROUP_PROTOCOL);
+                .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
 
     @Test
@@ -69,7 +69,7 @@ class ClassicMembersTest {
 
         for (int timeoutMs : List.of(minMs - 1, maxMs + 1)) {
             assertThat(group.ask(offering("consumer", "range", metadata, timeoutMs)).refusal())
-                    .isEqualTo(Rejection.INVALID_SESSION_TIMEOUT);
+                    .isEqualTo(ErrorCode.INVALID_SESSION_TIMEOUT);
         }
         for (int timeoutMs : List.of(minMs, maxMs)) {
             assertThat(group.ask(offering("consumer", "range", metadata, timeoutMs)).value())
@@ -103,7 +103,7 @@ class ClassicMembersTest {
 
         group.under(MigrationPolicy.DISABLED);
         assertThat(group.ask(classic.request()).refusal())
-                .isEqualTo(Rejection.INCONSISTENT_GROUP_PROTOCOL);
+                .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
 
         group.under(MigrationPolicy.UPGRADE);
         assertThat(group.ask(classic.request()).value()).isInstanceOf(ComeAgain.class);
@@ -115,7 +115,7 @@ class ClassicMembersTest {
         group.under(MigrationPolicy.BIDIRECTIONAL, 9, 1);
 
         assertThat(group.ask(classic.request()).refusal())
-                .isEqualTo(Rejection.GROUP_MAX_SIZE_REACHED);
+                .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
     }
 
     @Test
@@ -130,7 +130,7 @@ class ClassicMembersTest {
 
         assertThat(group.describe().members()).hasSize(1);
         assertThat(group.ask(classic.beatRequest()).refusal())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         group.settle();
         assertThat(modern.owned.size()).isEqualTo(6);
     }
@@ -152,12 +152,12 @@ class ClassicMembersTest {
 
         for (int s = 0; s < 6; s++) {
             assertThat(group.ask(classic.beatRequest()).refusal())
-                    .isEqualTo(Rejection.REBALANCE_IN_PROGRESS);
+                    .isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
             group.shard.advance(5_000);
         }
 
         assertThat(group.ask(classic.beatRequest()).refusal())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -171,7 +171,7 @@ class ClassicMembersTest {
         }
 
         assertThat(group.ask(classic.beatRequest()).refusal())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -182,9 +182,9 @@ class ClassicMembersTest {
 
         classic.generation++;
         assertThat(group.ask(classic.syncRequest()).refusal())
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(group.ask(classic.beatRequest()).refusal())
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(
                         group.ask(
                                         new Sync(
@@ -196,9 +196,9 @@ class ClassicMembersTest {
                                                 "sticky",
                                                 usual.assignments()))
                                 .refusal())
-                .isEqualTo(Rejection.INCONSISTENT_GROUP_PROTOCOL);
+                .isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         group.modern("m2").join();
-        assertThat(group.ask(usual).refusal()).isEqualTo(Rejection.REBALANCE_IN_PROGRESS);
+        assertThat(group.ask(usual).refusal()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
     }
 
     @Test
@@ -207,9 +207,9 @@ class ClassicMembersTest {
         classic.memberId = modern.name;
 
         assertThat(group.ask(classic.beatRequest()).refusal())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(group.ask(classic.syncRequest()).refusal())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     /** It would be given a new epoch, and with it commit for what another one reads by now. */
@@ -224,7 +224,7 @@ class ClassicMembersTest {
 
         assertThat(cooperative.owned).isNotEmpty();
         assertThat(group.ask(cooperative.request()).refusal())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
 
         cooperative.owned.clear();
         assertThat(group.ask(cooperative.request()).value()).isInstanceOf(Joined.class);
@@ -249,7 +249,7 @@ class ClassicMembersTest {
         assertThat(left.get(0).refused()).isNull();
         assertThat(left.get(1).refused()).isNull();
         assertThat(Objects.requireNonNull(left.get(2).refused()).reason())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(group.describe().members()).isEmpty();
         group.assertLoadsAlike();
     }
@@ -270,7 +270,7 @@ class ClassicMembersTest {
         bothAreIn();
 
         assertThat(group.ask(new Describe(MixedGroup.GROUP)).refusal())
-                .isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(group.describe().state()).isEqualTo("Stable");
     }
 
@@ -296,8 +296,8 @@ class ClassicMembersTest {
         classic.named("i1").join();
         classic.memberId = "somebody";
 
-        assertThat(group.ask(classic.request()).refusal()).isEqualTo(Rejection.FENCED_INSTANCE_ID);
+        assertThat(group.ask(classic.request()).refusal()).isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         classic.instanceId = "i2";
-        assertThat(group.ask(classic.request()).refusal()).isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+        assertThat(group.ask(classic.request()).refusal()).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
     }
 }

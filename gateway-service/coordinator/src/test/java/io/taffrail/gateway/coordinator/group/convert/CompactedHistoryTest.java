@@ -12,7 +12,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Commit;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Delete;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -126,7 +126,7 @@ class CompactedHistoryTest {
                         null,
                         -1,
                         -1,
-                        Rejection.UNKNOWN_MEMBER_ID,
+                        ErrorCode.UNKNOWN_MEMBER_ID,
                         List.of(new Offset(partition(random), null, random.nextInt(99), -1, ""))));
     }
 

@@ -7,7 +7,7 @@ import io.taffrail.gateway.coordinator.group.MigrationPolicy;
 import io.taffrail.gateway.coordinator.group.classic.ClassicGroupWritten.Snapshot;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.GroupEpoch;
 import io.taffrail.gateway.link.GatewayLife;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class DowngradeTest {
         assertThat(first.owned.size() + second.owned.size()).isEqualTo(MixedGroup.PARTITIONS);
         assertThat(first.refusals)
                 .as("nobody loses what it reads")
-                .doesNotContain(Rejection.ILLEGAL_GENERATION, Rejection.UNKNOWN_MEMBER_ID);
+                .doesNotContain(ErrorCode.ILLEGAL_GENERATION, ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(group.committed(0)).isEqualTo(42);
     }
 

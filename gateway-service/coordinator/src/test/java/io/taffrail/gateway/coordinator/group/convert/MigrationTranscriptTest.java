@@ -2,7 +2,7 @@ package io.taffrail.gateway.coordinator.group.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 /** Whole migrations, up and down, while everybody reads; after each step the log loads alike. */
@@ -71,7 +71,7 @@ class MigrationTranscriptTest {
 
         joining.beat();
         shows("consumer Stable: c@2[0,1,2] m@2[3,4,5]");
-        assertThat(only.refusals).containsExactly(Rejection.REBALANCE_IN_PROGRESS);
+        assertThat(only.refusals).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
     }
 
     private void shows(String line) {

@@ -22,7 +22,7 @@ import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Offset;
 import io.taffrail.gateway.coordinator.group.offsets.OffsetRequest.Results;
 import io.taffrail.gateway.link.GatewayLife;
 import io.taffrail.gateway.link.TopicPartition;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import io.taffrail.kernel.metadata.MetadataEvent;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeFenced;
 import io.taffrail.kernel.metadata.MetadataEvent.NodeRegistered;
@@ -125,7 +125,7 @@ final class MixedGroup {
                                     null,
                                     -1,
                                     -1,
-                                    Rejection.UNKNOWN_MEMBER_ID,
+                                    ErrorCode.UNKNOWN_MEMBER_ID,
                                     List.of(
                                             new Offset(
                                                     new TopicPartition(TOPIC, 0),
@@ -262,7 +262,7 @@ final class MixedGroup {
                         null,
                         generation,
                         -1,
-                        Rejection.UNKNOWN_MEMBER_ID,
+                        ErrorCode.UNKNOWN_MEMBER_ID,
                         List.of(
                                 new Offset(
                                         new TopicPartition(TOPIC, partition),

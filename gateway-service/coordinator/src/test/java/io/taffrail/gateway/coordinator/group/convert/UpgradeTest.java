@@ -17,7 +17,7 @@ import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberAssign
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberSubscribed;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.MemberTarget;
 import io.taffrail.gateway.coordinator.group.consumer.ConsumerEntry.TargetEpoch;
-import io.taffrail.kernel.fault.Rejection;
+import io.taffrail.kernel.fault.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -75,12 +75,12 @@ class UpgradeTest {
         assertThat(group.commit(classic.memberId, classic.generation, 0, 42).value().refusals())
                 .containsOnlyNulls();
         assertThat(group.commit(classic.memberId, classic.generation + 1, 0, 43).refusal())
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         group.settle();
         assertThat(group.commit(classic.memberId, 1, 1, 43).refusal())
-                .isEqualTo(Rejection.ILLEGAL_GENERATION);
+                .isEqualTo(ErrorCode.ILLEGAL_GENERATION);
         assertThat(group.commit("nobody", 2, 0, 43).refusal())
-                .isEqualTo(Rejection.UNKNOWN_MEMBER_ID);
+                .isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(group.committed(0)).isEqualTo(42);
     }
 
@@ -88,9 +88,9 @@ class UpgradeTest {
     void thePolicyDecides() {
         group.under(MigrationPolicy.DOWNGRADE);
         twoConsumers();
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         group.under(MigrationPolicy.DISABLED);
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(group.type()).isEqualTo(GroupType.CLASSIC);
 
         group.under(MigrationPolicy.UPGRADE);
@@ -102,12 +102,12 @@ class UpgradeTest {
     void aGroupThatIsTooLargeStaysAsItIs() {
         group.under(MigrationPolicy.BIDIRECTIONAL, 9, 1);
         twoConsumers();
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
 
         group.under(MigrationPolicy.BIDIRECTIONAL, 9, 2);
 
         assertThat(group.modern("m").tryToJoin().refusal())
-                .isEqualTo(Rejection.GROUP_MAX_SIZE_REACHED);
+                .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
         assertThat(group.type()).isEqualTo(GroupType.CLASSIC);
     }
 
@@ -115,14 +115,14 @@ class UpgradeTest {
     void connectWorkersAreNoConsumers() {
         joinAs("connect", OpaqueBytes.EMPTY, null);
 
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Test
     void aSubscriptionThatNobodyCanReadIsRefused() {
         joinAs("consumer", new OpaqueBytes(new byte[] {0, 1, 0}), null);
 
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(group.type()).isEqualTo(GroupType.CLASSIC);
     }
 
@@ -134,7 +134,7 @@ class UpgradeTest {
                 subscription,
                 new Assignment(List.of(), ByteBuffer.wrap(new byte[] {1, 2})));
 
-        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(Rejection.GROUP_ID_NOT_FOUND);
+        assertThat(group.modern("m").tryToJoin().refusal()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     /** One whose leader assigns that to itself. */
@@ -181,7 +181,7 @@ class UpgradeTest {
         group.modern("m").join();
         third.go();
 
-        assertThat(third.refusals).containsExactly(Rejection.REBALANCE_IN_PROGRESS);
+        assertThat(third.refusals).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
         assertThat(group.settle().describe().members()).hasSize(4);
         assertThat(third.owned).isNotEmpty();
     }
@@ -196,7 +196,7 @@ class UpgradeTest {
         modern.join();
         first.go();
 
-        assertThat(first.refusals).containsExactly(Rejection.REBALANCE_IN_PROGRESS);
+        assertThat(first.refusals).containsExactly(ErrorCode.REBALANCE_IN_PROGRESS);
         group.settle();
         assertThat(first.owned).hasSize(3);
         assertThat(modern.owned.size()).isEqualTo(3);
@@ -243,7 +243,7 @@ class UpgradeTest {
         assertThat(back.owned.partitions(MixedGroup.TOPIC_ID)).isEqualTo(had);
         assertThat(group.ask(first.beatRequest()).refusal())
                 .as("the process that it replaced")
-                .isEqualTo(Rejection.FENCED_INSTANCE_ID);
+                .isEqualTo(ErrorCode.FENCED_INSTANCE_ID);
         assertThat(group.settle().describe().members()).hasSize(2);
     }
 

@@ -1,10 +1,11 @@
 package io.taffrail.kernel.fault;
 
 /**
- * Why a request was refused. The names are those of the Kafka protocol's error codes, so that the
- * wire, the REST API and the logs use the same errors; the protocol module owns the numbers.
+ * Why a request was rejected. The names are those of the Kafka protocol's error codes, so that the
+ * wire protocol, the REST API and the logs use the same errors. The protocol module defines the
+ * numbers.
  */
-public enum Rejection {
+public enum ErrorCode {
     UNKNOWN_SERVER_ERROR,
     OFFSET_OUT_OF_RANGE,
     CORRUPT_MESSAGE,
@@ -149,7 +150,7 @@ public enum Rejection {
         };
     }
 
-    /** Whether the topic or partition does not exist. A writer waits for it; a reader ends. */
+    /** Whether the topic or partition does not exist. A writer waits for it; a reader stops. */
     public boolean isUnknownTopic() {
         return this == UNKNOWN_TOPIC_OR_PARTITION || this == UNKNOWN_TOPIC_ID;
     }
